@@ -40,7 +40,7 @@ class ReleasedKeepingRecordsTest {
     }
 
     @Test
-    void aRecordedTimeZoneKeepsItsBackupsUntilAZoneIsGivenAgain() throws Exception {
+    void aRecordedTimeZoneKeepsItsBackupsUntilTheChangeIsAcknowledged() throws Exception {
         load("zone");
 
         start("keep-monthly=12");
@@ -49,6 +49,8 @@ class ReleasedKeepingRecordsTest {
         assertThat(operator.upkeep()).contains("backup-time-zone=Europe/Berlin");
 
         start("keep-monthly=12", "time-zone=UTC");
+        assertThat(backupsAfterCleanup()).hasSize(3);
+        operator.acknowledge("stricter-rule");
         assertThat(backupsAfterCleanup()).containsOnly("december", "february");
     }
 

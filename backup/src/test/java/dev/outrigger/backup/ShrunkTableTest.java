@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -197,6 +199,23 @@ class ShrunkTableTest {
         assertThat(backUp("e4")).isEmpty();
         assertThat(host.backups()).containsOnly("e4");
         assertThat(host.operator.upkeep()).isEmpty();
+    }
+
+    /** The sample of version 2 of the keep record, beside that in {@link StricterRuleTest}. */
+    @Test
+    void anAcknowledgementHasItsFormat() throws Exception {
+        host.start();
+        emptyTheOrders();
+        host.operator.acknowledge("shrunk-table");
+        host.start();
+
+        assertThat(host.node
+                        .store()
+                        .read(new ObjectName("node-1~keep~default~000000000002.json"), 1_000)
+                        .orElseThrow())
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo("{\"format_version\":2,\"widest\":null,\"accepted_sizes\":{\"orders\":4}}");
+        assertThat(backUp("e4")).isEmpty();
     }
 
     @Test

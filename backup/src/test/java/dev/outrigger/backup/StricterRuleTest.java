@@ -264,6 +264,17 @@ class StricterRuleTest {
     }
 
     @Test
+    void aNoneInVersionOneThatHasRemovedTheRuleOfTheHostKeepsAllBackups() throws Exception {
+        String record = "{\"format_version\":1,\"settings\":{\"backup-keep-last\":\"none\"}}";
+        host.node.store().replace(FIRST_RECORD, record.getBytes(UTF_8));
+
+        start();
+        backUpInThreeYears();
+
+        assertThat(host.backups()).hasSize(3);
+    }
+
+    @Test
     void theRecordHasItsFormat() throws Exception {
         String sample = """
                 {"format_version":2,"widest":{"last":0,"scheduled":1,"for":"PT36H","calendar":{"daily":7,"weekly":4,\

@@ -6,11 +6,8 @@
  * change, the rule would have seen its record. So its copy may have the earlier content, and a record whose earlier backup is gone keeps it, like
  * every copy that was begun before the record got its name.
  *
- * <p><b>The keep record.</b> A process copies a recorded value for which it has no setting, unless the host's code now has the same value,
- * or has a value that keeps more than a recorded {@code none}. Until its sidecar has started, it copies these too, because the host may
- * have taken the value from the sidecar's settings. Every process records its values before it deletes, so a later process finds them.
- * If members have different values for one setting, each applies its own, and each cleanup can add a generation. An operator who removes
- * generations must first give every member all settings.
+ * <p><b>The keep record.</b> Every process records its values before it deletes, so a later process finds them. Members with different values
+ * add no further generations, since each finds its own included. An operator who removes generations must first give every member the right values.
  *
  * <p><b>Interim backups.</b> The decision runs once with all backups, and once for each loss without the interim backups of that loss and
  * of later ones. A rule reads the holds after the index, and the interim records after the holds. A new hold replaces the records and

@@ -200,6 +200,9 @@ final class OpenApiCheckTest {
         write(404, "DELETE " + changed + "/{table}", changed + "/lower" + query + "&version=1", "");
         get(200, "/api/v1/retention" + query + "&keep_last=1", "/api/v1/retention");
         get(400, "/api/v1/retention?keep_last=0", "/api/v1/retention");
+        String acknowledgements = "/api/v1/acknowledgements";
+        get(200, acknowledgements);
+        write(200, "POST " + acknowledgements, acknowledgements, "{\"reasons\":[\"shrunk-table\"]}");
         get(200, "/api/v1/replacement");
         write(204, "DELETE /api/v1/replacement", "/api/v1/replacement", "");
 
