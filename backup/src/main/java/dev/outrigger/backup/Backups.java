@@ -29,6 +29,7 @@ import dev.outrigger.backup.internal.node.ClosedTablesCheck;
 import dev.outrigger.backup.internal.node.JobStateStores;
 import dev.outrigger.backup.internal.node.LocationCheck;
 import dev.outrigger.backup.internal.node.PrivateKeysCheck;
+import dev.outrigger.backup.internal.node.ReplacedTableUpkeep;
 import dev.outrigger.backup.internal.node.StateDirectoryCheck;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.node.UnfinishedJobsText;
@@ -129,6 +130,7 @@ public final class Backups implements Extension, AutoCloseable {
     private final UpkeepCheck upkeepCheck;
     private final Set<String> hostTaskTypes;
     private final ClosedTablesCheck closedTables;
+    private final ReplacedTableUpkeep replacedTables;
     private final TaskQueue queue;
     private final boolean startedByHost;
     private final AtomicBoolean startCalled = new AtomicBoolean();
@@ -195,6 +197,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .build();
         this.services =
                 JobServicesFactory.services(settings, stores, jobStores, queue, chosen, this::topology, () -> names);
+        this.replacedTables = new ReplacedTableUpkeep(services.restore().setAside());
         this.topology = chosen.create(services, latest);
         this.backups = new BackupService(services, topology.tableWriter());
         this.restores = new RestoreService(services, topology.restores());
@@ -319,7 +322,7 @@ public final class Backups implements Extension, AutoCloseable {
         new LibraryRegistrar(registrar)
                 .gate(services.restoreGate().gate())
                 .gate(closedTables.gate())
-                .check(ClosedTablesCheck.NAME, ClosedTablesCheck.OPTIONS, closedTables)
+                .check(ClosedTablesCheck.NAME, ClosedTablesCheck.OPTIONS, replacedTables.before(closedTables))
                 .check(StateDirectoryCheck.NAME, StateDirectoryCheck.OPTIONS, stateCheck)
                 .check(LocationCheck.NAME, LocationCheck.OPTIONS, locationCheck)
                 .check(LatestBackupOutcomes.CHECK, LatestBackupOutcomes.OPTIONS, () -> outlook.addTo(latest.check()))
@@ -379,6 +382,7 @@ public final class Backups implements Extension, AutoCloseable {
     private List<FindingSource> findingSources() {
         List<FindingSource> sources = new ArrayList<>();
         sources.add(upkeepCheck.retentionFindings());
+        sources.add(replacedTables);
         return sources;
     }
 
@@ -531,6 +535,7 @@ public final class Backups implements Extension, AutoCloseable {
 
     private void closeParts() {
         closedTables.close();
+        replacedTables.close();
         topology.close();
         queue.close();
         waitingBackups.close();

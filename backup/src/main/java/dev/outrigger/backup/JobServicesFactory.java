@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.host.TableLayout;
@@ -95,7 +96,8 @@ final class JobServicesFactory {
                 settings.parallelShards,
                 new DamageReporter(backup, repositories, metrics),
                 new TestRestorePreemption(),
-                backup.knownFiles());
+                backup.knownFiles(),
+                SetAsideTables.of(settings.target, settings.clock));
         ShardLossDetector detector = new ShardLossDetector(
                 tracker, sharedLineage, () -> created.get().newMembers());
         ReplacementService replacement = new ReplacementService(

@@ -12,7 +12,7 @@ import { bytes, count, dateTime, duration } from './text.js';
 
 /**
  * @typedef {object} DryRun
- * @property {{ name: string, status: string, error: string | null, replaces?: boolean }[]} tables may lack some, if there are thousands
+ * @property {{ name: string, status: string, error: string | null, replaces?: boolean, set_aside?: string }[]} tables may lack some, if there are thousands
  * @property {number} [download_bytes]
  * @property {number | null} [usable_bytes]
  * @property {number | null} [estimated_seconds]
@@ -139,11 +139,12 @@ async function effects(backup, tables, answer) {
     const left = answer.tables.filter(table => table.status !== 'triggered');
     const harmless = new Set([...added(answer), ...left.map(table => table.name)]);
     const replaced = tables.filter(table => !harmless.has(table));
+    const aside = answer.tables.find(table => table.set_aside)?.set_aside?.replace(/\/[^/]*$/, '');
     const time = dateTime(backup.timestamp);
     const others = backup.tables.length - tables.length;
     const text = [
         warnings?.map(sentence).join(' '),
-        replaced.length && `This replaces ${theTables(replaced, 5)} with the backup from ${time}. Everything written to ${replaced.length === 1 ? 'this table' : 'these tables'} since then will be lost.`,
+        replaced.length && `This replaces ${theTables(replaced, 5)} with the backup from ${time}. Everything written to ${replaced.length === 1 ? 'this table' : 'these tables'} since then will be ${aside ? `only in the old files. The node keeps those for up to 7 days in ${aside}` : 'lost'}.`,
         added(answer).length && `This brings back ${theTables(added(answer), 5)} as of ${time}.`,
         left.length && `It leaves out ${theTables(left.map(table => table.name))}.${left[0].error ? ` ${sentence(left[0].error)}` : ''}`,
         others && `${count(others, 'table')} of the backup ${others === 1 ? 'is' : 'are'} not restored.`,

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ch.qos.logback.classic.Level;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.directory.DirectoryTablesBuilder;
+import dev.outrigger.backup.directory.TestVolume;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.RestoreTarget;
@@ -92,7 +93,9 @@ class DirectoryBackupTest {
     }
 
     private DirectoryTablesBuilder settings() {
-        return DirectoryTables.builder(data, table -> {}, table -> {}).writeLock(table -> lock);
+        return new TestVolume(directory)
+                .under(DirectoryTables.builder(data, table -> {}, table -> {}))
+                .writeLock(table -> lock);
     }
 
     private void start(DirectoryTablesBuilder settings) throws IOException {
@@ -463,52 +466,6 @@ class DirectoryBackupTest {
             listener.bind(UnixDomainSocketAddress.of(state.resolve("s")));
             assertThat(tablesOf(backUp("b2"))).containsExactly("orders completed");
         }
-    }
-
-    @Test
-    void aDryRunAndARestoreNameWhatTheyRemoveThatBackupsLeaveOut() throws Exception {
-        write("orders/keys/private.pem", "key");
-        write("users/1.db", "one");
-        start(settings().excluded("keys"::equals));
-        backUp("b1");
-        Files.createSymbolicLink(data.resolve("orders/latest"), directory);
-        String warning = "Replacing table orders removes what backups leave out: 'keys', 'latest'.";
-        String overwrite = ",\"restore_mode\":\"overwrite\"";
-
-        assertThat(warningsOf(json(post("/restore?dry_run=files", "b1", overwrite))))
-                .containsExactly(warning);
-        assertThat(post("/restore?dry_run=files", "b1", ",\"restore_mode\":\"skip_if_exists\""))
-                .doesNotContain("warnings");
-        String accepted = post("/restore", "b1", overwrite);
-
-        assertThat(warningsOf(json(accepted))).containsExactly(warning);
-        assertThat(warningsOf(awaitEnd(accepted).object("result"))).containsExactly(warning);
-        assertThat(data.resolve("orders/keys")).doesNotExist();
-        assertThat(warningsOf(restore("b1").object("result"))).isEmpty();
-    }
-
-    @Test
-    void aRestoreNamesWhatItHasRemovedBeforeARestart() throws Exception {
-        write("orders/notes", "mine");
-        write("users/1.db", "one");
-        start(settings().excluded("notes"::equals));
-        backUp("b1");
-        beforeTransfer = () -> {
-            if (Files.notExists(data.resolve("orders/notes"))) {
-                pause = Duration.ofHours(1);
-            }
-        };
-        String accepted = post("/restore", "b1", ",\"restore_mode\":\"overwrite\"");
-        await().until(() -> !pause.isZero());
-        stop();
-        beforeTransfer = () -> {};
-        pause = Duration.ZERO;
-        start(settings().excluded("notes"::equals));
-
-        assertThat(warningsOf(awaitEnd(accepted).object("result")))
-                .singleElement()
-                .asString()
-                .endsWith("'notes'.");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.outrigger.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.directory.DirectoryTables;
+import dev.outrigger.backup.directory.TestVolume;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore;
@@ -33,7 +34,7 @@ final class NodeSampleWriter {
     }
 
     @Test
-    void aRestoreThatHasRemovedAnExcludedFileAndWaitsForItsSecondTable() throws Exception {
+    void aRestoreThatHasRemovedAReplacedTableAndWaitsForItsSecondTable() throws Exception {
         WARNINGS.writeNext();
     }
 
@@ -80,7 +81,9 @@ final class NodeSampleWriter {
         TestFiles.write(directory.resolve("tables/orders/engine.log"), "excluded");
         TestFiles.write(directory.resolve("tables/users/rows"), "monday");
         ConfiguredNode host = new ConfiguredNode(directory);
-        try (DirectoryTables tables = openTables(directory);
+        TestVolume volume = new TestVolume(directory);
+        volume.leaveFree(volume.tenth() / 2);
+        try (DirectoryTables tables = openTables(directory, volume);
                 host) {
             startWithTables(host, tables, directory);
             assertThat(host.node.backUp("monday")).startsWith("200 ");
@@ -93,13 +96,13 @@ final class NodeSampleWriter {
         SampleMemory.of(host.node).save(directory);
     }
 
-    static DirectoryTables openTables(Path directory) throws IOException {
-        return DirectoryTables.builder(directory.resolve("tables"), table -> {}, table -> {})
+    static DirectoryTables openTables(Path directory, TestVolume volume) throws IOException {
+        return volume.under(DirectoryTables.builder(directory.resolve("tables"), table -> {}, table -> {}))
                 .excluded(file -> file.endsWith(".log"))
                 .open();
     }
 
-    /** Replaces the tables of the node, since only directories have files that backups leave out. */
+    /** Replaces the tables of the node, since only a restore of directories has warnings. */
     static void startWithTables(ConfiguredNode host, DirectoryTables tables, Path directory) throws Exception {
         host.start(replaced -> Backups.builder("node-1", "shop", "1.0", tables, tables, directory.resolve("ops"))
                 .root("s3://bucket")

@@ -3,6 +3,7 @@ package dev.outrigger.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.directory.DirectoryTables;
+import dev.outrigger.backup.directory.TestVolume;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.NeedsUnix;
@@ -98,7 +99,7 @@ class ReleasedNodeTest {
     void aRestoreCompletesAndNamesTheFileThatItHadRemoved(String origin) throws Exception {
         ConfiguredNode host = load(NodeSampleWriter.WARNINGS, origin);
         assertThat(TestFiles.contents(directory).keySet()).noneMatch(file -> file.endsWith("engine.log"));
-        try (DirectoryTables tables = NodeSampleWriter.openTables(directory);
+        try (DirectoryTables tables = NodeSampleWriter.openTables(directory, new TestVolume(directory));
                 host) {
             NodeSampleWriter.startWithTables(host, tables, directory);
 
@@ -107,7 +108,7 @@ class ReleasedNodeTest {
             assertThat(job.object("result").optionalStrings("warnings").orElseThrow())
                     .singleElement()
                     .asString()
-                    .contains("engine.log");
+                    .contains(Releases.BEFORE_0_8.contains(origin) ? "engine.log" : "replaced table orders");
             assertThat(directory.resolve("tables/users/rows")).hasContent("monday");
         }
     }

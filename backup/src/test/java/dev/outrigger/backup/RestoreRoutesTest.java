@@ -171,6 +171,25 @@ class RestoreRoutesTest {
     }
 
     @Test
+    void renameWithOverwriteReplacesNoTableThatItDoesNotName() throws Exception {
+        String fields = "\"restore_mode\":\"overwrite\",\"rename\":{\"users\":\"users2\"}";
+        String refusal = problem(
+                400,
+                "Nothing was restored, since the request would also replace tables that it does not name: orders."
+                        + " The field rename does not select tables. List the tables to restore in table_names.");
+        assertThat(post(backupRequest("b1", fields))).isEqualTo(refusal);
+        assertThat(node.post("/restore?dry_run=true", backupRequest("b1", fields)))
+                .isEqualTo(refusal);
+        assertThat(node.jobs("restore")).isEmpty();
+
+        assertThat(statuses(restored(backupRequest("b1", fields + ",\"table_names\":[\"orders\",\"users\"]"))))
+                .containsExactly("orders completed", "users2 completed");
+        node.tables.remove(ORDERS);
+        assertThat(statuses(restored(backupRequest("b1", fields))))
+                .containsExactly("orders completed", "users2 completed");
+    }
+
+    @Test
     void aMisspeltNameInRenameIsRejected() {
         String overwrite = "\"restore_mode\":\"overwrite\",";
         assertThat(post(backupRequest("b1", overwrite + "\"rename\":{\"user\":\"users2\"}")))

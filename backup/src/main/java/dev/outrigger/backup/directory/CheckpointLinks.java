@@ -94,16 +94,22 @@ final class CheckpointLinks {
         }
     }
 
+    private void requireSpace(LiveFile file) throws IOException {
+        if (file.bytes() > copier.allowedBytes()) {
+            long obtainable = copier.obtainableBytes();
+            if (!copier.makeRoom(read(file, in -> copier.measure(in, file.bytes(), obtainable)))) {
+                throw copier.noSpace(file.bytes());
+            }
+        }
+    }
+
     private void replace(LiveFile file) throws IOException {
         Path link = directory.copy.resolve(file.name());
         Path copy = directory.root.resolve("copy");
         if (file.bytes() == 0) {
             Files.createFile(copy);
         } else {
-            long allowed = copier.allowedBytes();
-            if (file.bytes() > allowed && read(file, in -> copier.measure(in, file.bytes(), allowed)) > allowed) {
-                throw copier.noSpace(file.bytes());
-            }
+            requireSpace(file);
             read(file, in -> {
                 copier.copy(in, file.bytes(), copy);
                 return true;

@@ -22,22 +22,22 @@ final class CheckpointSpace {
 
     /** @throws TableException if the checkpoint is known not to fit */
     synchronized void begin(FileCopier copier, long tableBytes) throws TableException {
-        long allowed = copier.allowedBytes();
         double share = tableBytes < lastTableBytes ? (double) tableBytes / lastTableBytes : 1;
         long expected = (long) (lastNeededBytes * share);
-        if (expected > allowed) {
+        if (!copier.makeRoom(expected)) {
             throw new TableException("The checkpoint was not begun. Judging by the last one, it needs at least "
-                    + expected + " bytes, and the volume of the data directory has " + allowed + " beside the "
+                    + expected + " bytes, and the volume of the data directory has " + copier.allowedBytes()
+                    + " beside the "
                     + copier.reserveBytes()
                     + " that stay free for the application. Free some space, or enlarge the volume.");
         }
         begin = new Begin(copier, copier.usableBytes(), tableBytes);
     }
 
-    /** @throws TableException if the free space has fallen to the reserve */
+    /** @throws TableException if the free space has fallen to the reserve, and no replaced table is left to make room */
     void requireReserve(CheckpointDirectory directory) throws TableException {
         FileCopier copier = begun().copier();
-        if (copier.allowedBytes() == 0) {
+        if (!copier.makeRoom(1)) {
             measure(directory);
             throw new TableException(
                     "The checkpoint was given up, because the volume of the data directory had no more than the "

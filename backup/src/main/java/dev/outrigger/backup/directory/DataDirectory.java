@@ -3,12 +3,12 @@ package dev.outrigger.backup.directory;
 import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.host.ClosedTables;
 import dev.outrigger.backup.internal.host.FilesAtStart;
+import dev.outrigger.backup.internal.host.ReplacedTables;
 import dev.outrigger.backup.internal.host.RestoreMarkerFile;
 import dev.outrigger.backup.internal.host.RestoreObstacle;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.host.UnixFileAttributes;
-import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
@@ -43,6 +43,7 @@ abstract sealed class DataDirectory implements TableLayout permits MultiTableDir
     final TableActions actions;
     final TableReopener reopening;
     final UnclosedFileCheck unclosed;
+    final ReplacedTableCopies replaced;
     final StartupFileScan startupScan = new StartupFileScan(this);
 
     private final HardLinkFinder hardLinks = new HardLinkFinder();
@@ -55,6 +56,7 @@ abstract sealed class DataDirectory implements TableLayout permits MultiTableDir
         this.actions = new TableActions(settings, this);
         this.reopening = new TableReopener(settings, this);
         this.unclosed = new UnclosedFileCheck(settings, this);
+        this.replaced = new ReplacedTableCopies(this);
     }
 
     abstract List<TableName> tables() throws IOException;
@@ -192,13 +194,7 @@ abstract sealed class DataDirectory implements TableLayout permits MultiTableDir
     }
 
     @Override
-    public Optional<String> wouldRemove(TableName table) throws IOException {
-        return FilesLostByRestore.describe(table, directory(table), settings);
-    }
-
-    @Override
-    public Optional<String> removes(RestoreId restore, TableName table) throws IOException {
-        return FilesLostByRestore.describe(
-                table, staging.table(restore, table).resolve(TableDirectorySwap.REPLACED), settings);
+    public List<ReplacedTables> replacedTables() {
+        return List.of(replaced);
     }
 }

@@ -21,6 +21,7 @@ import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogQueue;
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -57,6 +58,9 @@ import java.util.concurrent.locks.Lock;
  *       {@linkplain DirectoryTablesBuilder#open() start} puts the old table back, and the restore continues. If the host cannot open the
  *       restored table, the old one is put back too. On Linux, a restore fails and changes nothing if the close action leaves a file open
  *       for writing, unless that file is {@linkplain DirectoryTablesBuilder#excluded excluded}.
+ *   <li>The replaced table is set aside in {@code set-aside} within the directory of the library, with all that no backup has. The oldest
+ *       and the newest such copy of a table stay for 7 days. They go earlier if a job needs the room, if less than a tenth of the volume is
+ *       free, or if an operator acknowledges them.
  *   <li>The sidecar calls no check, provider or metrics source of the host during a close action, nor while the last
  *       open table is closed. See {@code OpsSidecarBuilder.pauseHostCalls}. The host must keep its other callers out.
  *   <li>A directory with several tables also contains {@code .outrigger}, and a restored table the file
@@ -69,7 +73,7 @@ import java.util.concurrent.locks.Lock;
  * </ul>
  *
  * <p>Pass this object itself to {@code Backups.builder} if you can. If you wrap it in your own source and target, jobs
- * contain no warnings about directories. A table that cannot be replaced is then noticed only after its download, and
+ * contain no warnings about what backups leave out. A table that cannot be replaced is then noticed only after its download, and
  * the old table stays. A restore fails for a table whose directory now holds the state directory or a root, instead of
  * skipping it.
  *
@@ -376,7 +380,11 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
 
     @Override
     public long usableBytes() throws IOException {
-        return Files.getFileStore(data.volume()).getUsableSpace();
+        File volume = settings.volume.apply(data.volume());
+        // A File reports each failure as a size of zero, and a FileStore says why.
+        return volume.getTotalSpace() > 0
+                ? volume.getUsableSpace()
+                : Files.getFileStore(data.volume()).getUsableSpace();
     }
 
     @Override
@@ -606,14 +614,19 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         }
         createTemporary();
         Path removed = temporary.resolve(UUID.randomUUID().toString());
+        boolean hasReplaced;
         synchronized (this) {
             revert(new Staging(restore, table));
+            hasReplaced = data.replaced.add(restore, table);
             // First moved away as a whole, because a part of a replaced table must never be put back.
             Files.move(place, removed, StandardCopyOption.ATOMIC_MOVE);
         }
         spoiled.remove(new Staging(restore, table));
         FileTree.delete(removed);
         guard.release();
+        if (hasReplaced) {
+            data.replaced.trim(table);
+        }
     }
 
     @Override

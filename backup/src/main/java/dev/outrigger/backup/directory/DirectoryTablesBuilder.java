@@ -46,7 +46,7 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
     Optional<DirectoryTables.Fingerprint> fingerprint = Optional.empty();
     Optional<DirectoryTables.Checkpoint> checkpoint = Optional.empty();
     Duration checkpointTimeout = DEFAULT_CHECKPOINT_TIMEOUT;
-    LongSupplier nanoTime = System::nanoTime; // Tests move the time of checkpoints, and fill their volume.
+    LongSupplier nanoTime = System::nanoTime; // Tests move the time of checkpoints, and fill the volume.
     Function<Path, File> volume = directory -> new File(directory.toString());
     TableDirectorySwap.StepListener listener = TableDirectorySwap.StepListener.NONE;
 
@@ -204,8 +204,8 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
 
     /**
      * Names the files and directories within a table that a backup leaves out, such as lock files and caches. A
-     * snapshot never opens them, and does not close the table because of them. A restore removes them with the table
-     * that it replaces, and names them in its warnings. It does so even if they are still open for writing.
+     * snapshot never opens them, and does not close the table because of them. A restore sets them aside with the
+     * table that it replaces, even if they are still open for writing. The restored table lacks them.
      *
      * <p>If the engine's lock file stays open after the close action, the engine is still running. Fix that action
      * instead of excluding the file, or writes after a restore are lost.

@@ -3,6 +3,7 @@ package dev.outrigger.backup.directory;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.outrigger.backup.internal.host.ReplacedTables;
 import dev.outrigger.backup.internal.host.TableException;
 import java.io.EOFException;
 import java.io.File;
@@ -25,15 +26,13 @@ final class FileCopier {
     private final byte[] block = new byte[BLOCK_BYTES];
     private final byte[] zeroes = new byte[BLOCK_BYTES];
     private final File volume;
+    private final ReplacedTables replaced;
     private final long reserveBytes;
 
-    /** @param directory on the volume of the copies. Not a {@code FileStore}, which some containers do not have */
-    FileCopier(Path directory) {
-        this(new File(directory.toString()));
-    }
-
-    FileCopier(File volume) {
+    /** @param volume a directory on the volume of the copies. Not a {@code FileStore}, which some containers do not have */
+    FileCopier(File volume, ReplacedTables replaced) {
         this.volume = volume;
+        this.replaced = replaced;
         this.reserveBytes = Math.min(volume.getTotalSpace() / RESERVE, volume.getUsableSpace() / 2);
     }
 
@@ -48,6 +47,24 @@ final class FileCopier {
     /** Returns how many bytes copies may use now. */
     long allowedBytes() {
         return volume.getTotalSpace() == 0 ? Long.MAX_VALUE : Math.max(0, volume.getUsableSpace() - reserveBytes);
+    }
+
+    /** Returns how many bytes copies could use without the replaced tables. Visits all files of those. */
+    long obtainableBytes() {
+        return volume.getTotalSpace() == 0
+                ? Long.MAX_VALUE
+                : Math.max(0, volume.getUsableSpace() + replaced.removableBytes() - reserveBytes);
+    }
+
+    /** Tells whether copies may use so many bytes. Removes replaced tables for them, unless that would not be enough. */
+    boolean makeRoom(long bytes) {
+        if (bytes <= allowedBytes()) {
+            return true;
+        }
+        if (bytes <= obtainableBytes()) {
+            replaced.makeRoom(bytes + reserveBytes - usableBytes(), "a backup");
+        }
+        return bytes <= allowedBytes();
     }
 
     TableException noSpace(long bytes) {

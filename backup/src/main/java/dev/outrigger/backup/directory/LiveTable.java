@@ -3,6 +3,7 @@ package dev.outrigger.backup.directory;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.disk.OpenFiles;
 import dev.outrigger.backup.internal.disk.OpenFiles.Use;
+import dev.outrigger.backup.internal.host.ReplacedTables;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.log.Log;
 import java.io.IOException;
@@ -44,6 +45,7 @@ final class LiveTable {
     private final Path realDirectory;
     private final DirectoryTablesBuilder settings;
     private final TableActions actions;
+    private final ReplacedTables replaced;
     private final AtomicBoolean isClosingExplained = new AtomicBoolean();
     private volatile Duration clockOffset = Duration.ZERO;
 
@@ -60,6 +62,12 @@ final class LiveTable {
         this.unclosed = data.unclosed;
         this.settings = data.settings;
         this.actions = data.actions;
+        this.replaced = data.replaced;
+    }
+
+    /** @param temporary a directory on the file system of the table */
+    FileCopier newCopier(Path temporary) {
+        return new FileCopier(settings.volume.apply(temporary), replaced);
     }
 
     /** Returns the directory to scan for the open files of some tables. Each open file below it costs time, and one on a hung mount blocks. */

@@ -74,7 +74,7 @@ final class RunningCheckpoint {
         ChangedLinkedFiles stale = table.staleFiles.take();
         LiveTableFiles live = new LiveTableFiles(table.directory, settings);
         live.read();
-        FileCopier copier = new FileCopier(settings.volume.apply(temporary));
+        FileCopier copier = table.newCopier(temporary);
         space.begin(copier, live.bytes());
         CheckpointDirectory directory = CheckpointDirectory.create(temporary, settings.process);
         CheckpointSnapshotBuilder files =

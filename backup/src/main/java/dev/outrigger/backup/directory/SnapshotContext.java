@@ -24,11 +24,12 @@ record SnapshotContext(OpenFiles open, long now, boolean copiesAll, FileCopier c
     private static final long CLOSING_NANOS = HOURS.toNanos(1);
 
     /** @param temporary a directory on the file system of the tables */
-    static SnapshotContext begin(OpenFiles open, Path temporary, boolean copiesAll) throws IOException {
+    static SnapshotContext begin(OpenFiles open, Path temporary, boolean copiesAll, FileCopier copier)
+            throws IOException {
         Path clock = Files.createFile(temporary.resolve("now"));
         long now = Files.getLastModifiedTime(clock).to(NANOSECONDS);
         Files.delete(clock);
-        return new SnapshotContext(open, now, copiesAll, new FileCopier(temporary));
+        return new SnapshotContext(open, now, copiesAll, copier);
     }
 
     boolean isRecent(LiveFile file) {

@@ -195,17 +195,22 @@ final class SnapshotFileCollector extends TableFileVisitor {
 
     private void requireSpace() throws IOException {
         long lengths = toCopy.stream().mapToLong(LiveFile::bytes).sum();
-        long allowed = lengths == 0 ? 0 : moment.copier().allowedBytes();
-        if (lengths <= allowed) {
+        FileCopier copier = moment.copier();
+        if (lengths == 0 || lengths <= copier.allowedBytes()) {
             return;
         }
         // Sparse files may fit all the same. Java does not tell how many blocks a file has.
+        long obtainable = copier.obtainableBytes();
+        long needed = 0;
         for (LiveFile file : toCopy) {
-            long limit = allowed;
-            allowed -= read(file, in -> moment.copier().measure(in, file.bytes(), limit));
-            if (allowed < 0) {
-                throw moment.copier().noSpace(lengths);
+            long limit = obtainable - needed;
+            needed += read(file, in -> copier.measure(in, file.bytes(), limit));
+            if (needed > obtainable) {
+                throw copier.noSpace(lengths);
             }
+        }
+        if (!copier.makeRoom(needed)) {
+            throw copier.noSpace(lengths);
         }
     }
 

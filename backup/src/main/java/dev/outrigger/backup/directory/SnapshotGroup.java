@@ -108,9 +108,9 @@ final class SnapshotGroup implements Closeable {
         Map<TableName, TableSnapshot> snapshots = tables.get(0).locked(tables.size(), section -> {
             OpenFiles open = OpenFiles.read(settings.process, LiveTable.scopeOf(tables));
             tables.get(0).guard.fitBatchTo(open);
-            return take(
-                    section,
-                    SnapshotContext.begin(open, begun.values().iterator().next().directory, copiesAll));
+            Path temporary = begun.values().iterator().next().directory;
+            FileCopier copier = tables.get(0).newCopier(temporary);
+            return take(section, SnapshotContext.begin(open, temporary, copiesAll, copier));
         });
         for (LiveTable table : tables) {
             if (snapshots.get(table.name) instanceof DirectorySnapshot) {

@@ -4,16 +4,15 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.internal.disk.OpenFiles;
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
+import dev.outrigger.backup.internal.host.SetAsideDirectory;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.health.internal.HostCalls;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.UUID;
 
 /**
@@ -107,10 +106,8 @@ final class TableCloser {
     }
 
     private Path setAside(TableName table) throws IOException {
-        Path place = data.own.resolve("set-aside").resolve(UUID.randomUUID().toString());
-        DurableFile.createDirectories(place);
-        Files.move(data.directory(table), place.resolve(table.value()), StandardCopyOption.ATOMIC_MOVE);
-        DurableFile.forceDirectory(place);
+        Path place = SetAsideDirectory.in(data.own).resolve(UUID.randomUUID().toString());
+        SetAsideDirectory.move(data.directory(table), place.resolve(table.value()));
         return place;
     }
 

@@ -86,10 +86,11 @@ final class TestHost {
         return files;
     }
 
-    /** Returns everything that the library has left beside the tables. */
+    /** Returns everything that the library has left beside the tables, except for those that it has set aside. */
     List<Path> leftovers() throws IOException {
         try (var found = Files.walk(root.resolve(".outrigger"), 2)) {
             return found.filter(path -> path.getNameCount() == root.getNameCount() + 3)
+                    .filter(path -> !path.toString().endsWith(".replaced"))
                     .toList();
         }
     }

@@ -4,6 +4,7 @@ import dev.outrigger.backup.MemoryPlanStore;
 import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
@@ -70,7 +71,8 @@ final class CompleteRestore {
                     throw new Violation("a restore finds a damaged file", file + ": " + reason);
                 },
                 new TestRestorePreemption(),
-                new KnownFiles());
+                new KnownFiles(),
+                SetAsideTables.NONE);
         RestoreRequest request = new RestoreRequest(
                 backup.id(), Location.parse(backup.location()), tables, RestoreMode.FAIL_IF_EXISTS, Map.of());
         new RestorePlans(plans)

@@ -6,6 +6,7 @@ import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
@@ -95,7 +96,8 @@ final class OverwriteJob extends SimulatedJob {
                 (location, damaged, file, damage) ->
                         simulation.reportDamage(node, damaged, new DamagedFile(file.name(), damage)),
                 new TestRestorePreemption(),
-                new KnownFiles());
+                new KnownFiles(),
+                SetAsideTables.NONE);
     }
 
     @Override

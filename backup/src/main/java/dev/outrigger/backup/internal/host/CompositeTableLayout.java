@@ -80,6 +80,15 @@ public final class CompositeTableLayout implements TableLayout {
                 .toList();
     }
 
+    /** Returns the replaced tables of each layout that no node uses yet. */
+    @Override
+    public List<ReplacedTables> replacedTables() {
+        return all().stream()
+                .filter(layout -> layout.closedTables().stream().allMatch(ClosedTables::isUnused))
+                .flatMap(layout -> layout.replacedTables().stream())
+                .toList();
+    }
+
     /** Returns the closed tables of the unused layouts, which the host may wrap. They can still turn out to belong to another node. */
     @Override
     public List<ClosedTables> closedTables() {

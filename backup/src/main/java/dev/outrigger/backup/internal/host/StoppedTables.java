@@ -17,9 +17,6 @@ public interface StoppedTables {
     /** The file in the directory of the library that a process locks while it uses the tables. */
     String LOCK = "lock";
 
-    /** The directory within that of the library for data that a restore has moved away. Only the operator deletes it. */
-    String SET_ASIDE = "set-aside";
-
     /**
      * Looks at the directory of a builder, which need not exist. Creates nothing.
      *

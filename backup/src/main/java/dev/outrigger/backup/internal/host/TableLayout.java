@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.host;
 
-import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.backup.store.FileLocation;
@@ -74,14 +73,9 @@ public interface TableLayout {
         return List.of();
     }
 
-    /** Names the files that backups leave out, and that a restore would therefore remove for good when it replaces the table. */
-    default Optional<String> wouldRemove(TableName table) throws IOException {
-        return Optional.empty();
-    }
-
-    /** Names the files that backups leave out of a table that a restore has replaced. Works only until the replaced table is dropped. */
-    default Optional<String> removes(RestoreId restore, TableName table) throws IOException {
-        return Optional.empty();
+    /** Returns the tables that restores have set aside in each data directory. */
+    default List<ReplacedTables> replacedTables() {
+        return List.of();
     }
 
     /** Returns where a restore may have left a marker. Lists a directory, but touches no entry of it and does not call the host. */

@@ -47,7 +47,8 @@ final class RestoreSpaceForecast {
     }
 
     private Optional<BackupWarning> findShortage(BackupOutcome outcome) {
-        long usable = usableBytes();
+        long usable = usableBytes(
+                outcome.tables().stream().mapToLong(this::bytesHere).max().orElse(0));
         List<ManifestTable> tables = outcome.tables().stream()
                 .filter(table -> bytesHere(table) > usable)
                 .filter(table -> outcome.warnings().stream()
@@ -77,10 +78,10 @@ final class RestoreSpaceForecast {
     }
 
     /** Returns {@link Long#MAX_VALUE} if the space is unknown, or other jobs hold some of it for now. */
-    private long usableBytes() {
+    private long usableBytes(long wanted) {
         try {
             boolean wasBusy = isBusy();
-            long usable = services.restore().target().usableBytes();
+            long usable = services.restore().obtainableBytes(wanted);
             return wasBusy || isBusy() ? Long.MAX_VALUE : Math.max(0, usable);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

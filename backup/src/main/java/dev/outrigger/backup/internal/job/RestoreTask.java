@@ -10,7 +10,6 @@ import dev.outrigger.backup.internal.job.result.RestoreResult;
 import dev.outrigger.backup.internal.job.result.TableResults;
 import dev.outrigger.backup.internal.operation.create.BackupReference;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
-import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.internal.operation.restore.TableState;
@@ -36,6 +35,9 @@ public abstract class RestoreTask extends JobAttempt {
     public static final String TYPE = "restore";
 
     private static final Log LOG = Log.of("outrigger.backup");
+
+    /** The record of a job has a size limit. */
+    private static final int MAX_WARNINGS = 20;
 
     protected final RestoreId restore;
     protected final RestorePlans plans;
@@ -78,7 +80,7 @@ public abstract class RestoreTask extends JobAttempt {
 
     /** Adds a warning to the result. Saves it with the job, since a later attempt cannot find what this one has removed. */
     protected final void warn(String warning) {
-        String shown = warnings.size() < RestorePlanner.MAX_REMOVALS ? warning : "The log has more warnings.";
+        String shown = warnings.size() < MAX_WARNINGS ? warning : "The log has more warnings.";
         if (!warnings.contains(warning) && warnings.add(shown)) {
             control.save(SavedAttemptData.warned(warnings));
         }
@@ -119,7 +121,10 @@ public abstract class RestoreTask extends JobAttempt {
     protected final TaskResult end(RestorePlan plan, List<TableRestoreOutcome> tables) throws IOException, TaskFailure {
         RestoreResult result = new RestoreResult(
                 control.task().id(),
-                TableResults.ofRestore(tables, outcome(tables).label()),
+                TableResults.ofRestore(
+                        tables,
+                        outcome(tables).label(),
+                        table -> services.restore().setAside().find(restore, table)),
                 Optional.of(new BackupReference(plan.backup(), plan.location())),
                 List.copyOf(warnings));
         control.save(SavedAttemptData.ended(result.encode()));

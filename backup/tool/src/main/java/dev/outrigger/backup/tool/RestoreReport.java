@@ -3,6 +3,7 @@ package dev.outrigger.backup.tool;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.host.SetAsideDirectory;
 import dev.outrigger.backup.internal.host.StoppedTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.spi.TableName;
@@ -101,7 +102,7 @@ final class RestoreReport {
 
     /** Points to data that any restore has moved aside, since an earlier run may have been killed before it could report that. */
     private void noteSetAside(Optional<Path> reported) {
-        Path all = tables.own().resolve(StoppedTables.SET_ASIDE);
+        Path all = SetAsideDirectory.in(tables.own());
         try {
             if (FileTree.list(all).stream().anyMatch(each -> !reported.equals(Optional.of(each)))) {
                 output.note("Data that restores have moved aside is in " + PathArguments.show(all) + ".");

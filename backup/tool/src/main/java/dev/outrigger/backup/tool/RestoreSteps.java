@@ -3,6 +3,7 @@ package dev.outrigger.backup.tool;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.host.SetAsideDirectory;
 import dev.outrigger.backup.internal.host.StoppedTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.internal.host.UnfinishedRestore;
@@ -54,9 +55,7 @@ final class RestoreSteps {
 
     /** Returns the directory for the tables that a restore replaces. It exists only if there were any. */
     static Path setAside(StoppedTables tables, ToolRestore restore) {
-        return tables.own()
-                .resolve(StoppedTables.SET_ASIDE)
-                .resolve(restore.restore().value());
+        return SetAsideDirectory.in(tables.own()).resolve(restore.restore().value());
     }
 
     void begin() throws IOException {
@@ -129,12 +128,12 @@ final class RestoreSteps {
             Files.delete(directory);
         } else if (Files.exists(directory, NOFOLLOW_LINKS)) {
             Path aside = setAside(tables, restore);
-            DurableFile.createDirectories(aside);
             Path free = aside.resolve(name);
             for (int use = 2; Files.exists(free, NOFOLLOW_LINKS); use++) {
                 free = aside.resolve(name + "~" + use); // Somebody has created the table again since an earlier run.
             }
-            move(directory, free);
+            steps.accept("move " + directory.getFileName() + " to " + free.getFileName());
+            SetAsideDirectory.move(directory, free);
         }
     }
 

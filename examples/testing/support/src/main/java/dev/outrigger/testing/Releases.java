@@ -28,6 +28,10 @@ public final class Releases {
     public static final Set<String> BEFORE_0_7 =
             Set.of("136167b", "07925c29", "114be704", "4c2ef30a", "959f1246", "517cd32f", "f16bb7dd");
 
+    /** The releases that lack the samples that 0.8.0 has added. */
+    public static final Set<String> BEFORE_0_8 = Set.of(
+            "136167b", "07925c29", "114be704", "4c2ef30a", "959f1246", "517cd32f", "f16bb7dd", "e68461dd", "c6745792");
+
     /** Further builds of a release, whose only samples were made outside this project's tests. */
     private static final Set<String> PARTIAL = Set.of("2eafda76", "1b0aaa00", "c6745792");
 

@@ -8,6 +8,7 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.TaskResult;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -22,31 +23,58 @@ import java.util.function.Function;
  */
 public record TableResults(List<Table> listed, String status, int omitted) {
 
-    /** The result for one table. Only a dry run tells whether the restore {@code replaces} a table. */
-    public record Table(TableName name, String status, Optional<String> error, Optional<Boolean> replaces) {
+    /**
+     * The result for one table.
+     *
+     * @param replaces whether the restore replaces a table; only a dry run tells that
+     * @param setAside where the replaced table is, or in which directory a dry run would put it
+     */
+    public record Table(
+            TableName name,
+            String status,
+            Optional<String> error,
+            Optional<Boolean> replaces,
+            Optional<String> setAside) {
 
         Table(TableName name, String status, Optional<String> error) {
-            this(name, status, error, Optional.empty());
+            this(name, status, error, Optional.empty(), Optional.empty());
+        }
+
+        private static Table of(TableRestoreOutcome table, Optional<Boolean> replaces, Optional<Path> setAside) {
+            return new Table(table.name(), table.status(), table.error(), replaces, setAside.map(Path::toString));
         }
 
         private static Table read(JsonObject json) {
-            return new Table(new TableName(json.string("name")), json.string("status"), json.optionalString("error"));
+            return new Table(
+                    new TableName(json.string("name")),
+                    json.string("status"),
+                    json.optionalString("error"),
+                    Optional.empty(),
+                    json.optionalString("set_aside"));
         }
 
         private void write(JsonWriter json) {
             json.field("name", name.value()).field("status", status).field("error", error.orElse(null));
             replaces.ifPresent(value -> json.field("replaces", value));
+            setAside.ifPresent(value -> json.field("set_aside", value));
         }
     }
 
     public static TableResults ofRestore(List<TableRestoreOutcome> tables, String status) {
-        return of(tables, status, table -> new Table(table.name(), table.status(), table.error()));
+        return ofRestore(tables, status, table -> Optional.empty());
+    }
+
+    /** @param setAside returns where the table is that the restore has replaced */
+    public static TableResults ofRestore(
+            List<TableRestoreOutcome> tables, String status, Function<TableName, Optional<Path>> setAside) {
+        return of(tables, status, table -> Table.of(table, Optional.empty(), setAside.apply(table.name())));
     }
 
     public static TableResults ofDryRun(RestorePreview preview, String status) {
         return of(preview.tables(), status, table -> {
             boolean replaces = preview.replaced().contains(table.name());
-            return new Table(table.name(), table.status(), table.error(), Optional.of(replaces));
+            Optional<Path> setAside = Optional.ofNullable(preview.setAside().get(table.name()));
+            return Table.of(table, Optional.of(replaces), setAside);
         });
     }
 

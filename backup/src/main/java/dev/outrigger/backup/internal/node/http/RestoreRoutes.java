@@ -37,9 +37,12 @@ public final class RestoreRoutes {
                     "It is triggered if the table is to be restored, and skipped if it stays as it is.")
             .field("error", JsonSchema.string().nullable(), "Why the table cannot be restored. Otherwise null.")
             .optional(
-                    "replaces",
-                    JsonSchema.bool(),
-                    "In a dry run, whether the restore would replace an existing table.");
+                    "replaces", JsonSchema.bool(), "In a dry run, whether the restore would replace an existing table.")
+            .optional(
+                    "set_aside",
+                    JsonSchema.string(),
+                    "In a dry run, the directory of the node that would get a copy of the replaced table. In the job's"
+                            + " result, this field names the copy itself. Only tables in directories are set aside.");
 
     static final JsonSchema OUTCOME = JsonSchema.object()
             .field(
@@ -69,8 +72,8 @@ public final class RestoreRoutes {
             .optional(
                     "warnings",
                     DestructiveRequest.WARNINGS,
-                    "Names a backup or member that the restore must wait for, the files that backups leave out and"
-                            + " that would be deleted with a replaced table, and the unknown names that the node has"
+                    "Names a backup or member that the restore must wait for, the replaced tables that would"
+                            + " be removed at once for lack of space, and the unknown names that the node has"
                             + " ignored.")
             .named("RestoreOrdered");
 
@@ -94,7 +97,7 @@ public final class RestoreRoutes {
                     JsonSchema.mapOf(JsonSchema.string()),
                     "New table names by their names in the backup. restore_mode applies to the new name. This does not"
                             + " select tables: without table_names, all other tables are restored under their own"
-                            + " names, and overwrite replaces their live data.")
+                            + " names. If overwrite would then replace one of them, the request is refused.")
             .optional(
                     "dry_run",
                     JsonSchema.anyOf(JsonSchema.bool(), DRY_RUN),
@@ -114,7 +117,10 @@ public final class RestoreRoutes {
                     + " cannot be deleted during the restore, unless the location is read-only to this node.")
             .responses(200, "The dry run found no problem.", Response.JSON, OUTCOME)
             .responses(202, "The job is accepted.", Response.JSON, OUTCOME)
-            .error(400, DestructiveRequest.REFUSED + " This status is also returned if a table is not in the backup.")
+            .error(
+                    400,
+                    DestructiveRequest.REFUSED + " This status is also returned if a table is not in the backup,"
+                            + " or if a request with rename would replace a table that it does not name.")
             .error(403, BackupRoutes.NOT_ALLOWED)
             .error(404, BackupRoutes.NO_BACKUP)
             .error(409, "A table exists or is in use, or the backup is being deleted, or is archived.")

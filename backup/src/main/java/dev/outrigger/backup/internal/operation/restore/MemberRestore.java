@@ -283,7 +283,7 @@ public final class MemberRestore {
         long needed = missing.stream().mapToLong(ManifestShard::rawBytes).reduce(0, Math::addExact);
         control.awaitSlot();
         try {
-            requireSpace(needed);
+            requireSpace(needed, false);
         } catch (RejectedRequestException e) {
             staging.clear(missing); // What an interrupted attempt has left needs space too.
             awaitSpace(needed, control);
@@ -293,22 +293,22 @@ public final class MemberRestore {
                 control,
                 source.name(),
                 missing,
-                this::requireSpace,
+                bytes -> requireSpace(bytes, true),
                 listener);
     }
 
     private void awaitSpace(long needed, JobControl control) throws IOException, RejectedRequestException {
         try {
-            requireSpace(needed);
+            requireSpace(needed, true);
         } catch (RejectedRequestException e) {
             context.priority().awaitOtherRestores(control, String.valueOf(e.getMessage()));
-            requireSpace(needed);
+            requireSpace(needed, true);
         }
     }
 
-    private void requireSpace(long needed) throws IOException, RejectedRequestException {
+    private void requireSpace(long needed, boolean makesRoom) throws IOException, RejectedRequestException {
         try {
-            context.requireSpace(needed, needed);
+            context.requireSpace(needed, makesRoom);
         } catch (RejectedRequestException e) {
             throw e;
         } catch (Exception e) {

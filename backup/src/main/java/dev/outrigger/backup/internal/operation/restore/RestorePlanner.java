@@ -27,7 +27,9 @@ import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -48,9 +50,6 @@ import java.util.stream.Collectors;
  */
 public final class RestorePlanner {
 
-    /** The most tables that get a warning of their own, since responses and job records have a size limit. */
-    public static final int MAX_REMOVALS = 20;
-
     /** The heap that is required for each concurrent listing. A listing of very many pieces takes 12 MiB. */
     private static final int HEAP_BYTES_PER_LISTING = 64 << 20;
 
@@ -60,6 +59,7 @@ public final class RestorePlanner {
     private final LocalShards localShards;
     private final TableLayout layout;
     private Optional<String> uncheckedPieces = Optional.empty();
+    private long stagedBytes;
 
     public RestorePlanner(RestoreContext context, BackupRepository repository, LocalShards local) {
         this.context = context;
@@ -91,6 +91,7 @@ public final class RestorePlanner {
         List<ManifestTable> requested = requested(request, manifest);
         requireRenamed(request, requested);
         List<PlannedTable> tables = targets(request, requested);
+        requireNamed(request, tables);
         List<ManifestTable> staged = tables.stream()
                 .filter(table -> table.state() == TableState.STAGING)
                 .map(table -> manifest.table(table.source()).orElseThrow())
@@ -121,7 +122,8 @@ public final class RestorePlanner {
                         .sum()); // The manifest has checked the sum.
             }
         }
-        context.requireSpace(neededBytes.getSum(), neededBytes.getMax());
+        stagedBytes = neededBytes.getSum();
+        context.requireObtainableSpace(stagedBytes, neededBytes.getMax());
         return new RestorePlan(
                 id,
                 manifest.id(),
@@ -137,18 +139,12 @@ public final class RestorePlanner {
 
     /** Returns what an operator should know about the restore that {@link #plan} has returned last. */
     public List<String> warnings(RestorePlan plan) throws IOException {
-        List<String> removals = new ArrayList<>();
-        for (PlannedTable table : plan.tables()) {
-            if (table.state() == TableState.STAGING) {
-                layout.wouldRemove(table.target()).ifPresent(removals::add);
-            }
-        }
-        List<String> warnings = new ArrayList<>(removals.subList(0, Math.min(MAX_REMOVALS, removals.size())));
-        if (removals.size() > MAX_REMOVALS) {
-            warnings.add(removals.size()
-                    + " tables in all have files that backups leave out, and that a restore removes."
-                    + " A dry run with table_names names those of a table.");
-        }
+        List<TableName> staged = plan.tables().stream()
+                .filter(table -> table.state() == TableState.STAGING)
+                .map(PlannedTable::target)
+                .toList();
+        List<String> warnings = new ArrayList<>();
+        context.setAside().forecast(stagedBytes, staged).ifPresent(warnings::add);
         uncheckedPieces.ifPresent(warnings::add);
         if (repository.verifications().of(plan.backup()).isDamaged()) {
             warnings.add("Backup " + plan.backup().clientId()
@@ -162,6 +158,7 @@ public final class RestorePlanner {
     public RestorePreview preview(RestoreRequest request, RestorePlan plan) throws Exception {
         Manifest manifest = manifest(request);
         Set<TableName> replaced = new HashSet<>();
+        Map<TableName, Path> setAside = new HashMap<>();
         long downloadBytes = 0;
         long restoredBytes = 0;
         for (PlannedTable table : plan.tables()) {
@@ -174,12 +171,14 @@ public final class RestorePlanner {
                 if (context.target().exists(table.target())) {
                     replaced.add(table.target());
                 }
+                context.setAside().placeFor(table.target()).ifPresent(place -> setAside.put(table.target(), place));
             }
         }
         long usable = context.target().usableBytes();
         return new RestorePreview(
                 plan.outcome(),
                 replaced,
+                setAside,
                 downloadBytes,
                 restoredBytes,
                 usable == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(usable));
@@ -221,6 +220,30 @@ public final class RestorePlanner {
                         Reason.MALFORMED,
                         "rename: '" + name + "' (expected: a table of the backup that this request restores)");
             }
+        }
+    }
+
+    /** Refuses a request that reads like the restore of some tables under other names, but would also roll back the rest. */
+    private void requireNamed(RestoreRequest request, List<PlannedTable> tables) throws Exception {
+        if (request.mode() != RestoreMode.OVERWRITE
+                || request.renamed().isEmpty()
+                || !request.tables().isEmpty()) {
+            return;
+        }
+        List<TableName> unnamed = new ArrayList<>();
+        for (PlannedTable table : tables) {
+            if (table.state() == TableState.STAGING
+                    && !request.renamed().containsKey(table.source())
+                    && context.target().exists(table.target())) {
+                unnamed.add(table.target());
+            }
+        }
+        if (!unnamed.isEmpty()) {
+            throw new RejectedRequestException(
+                    Reason.MALFORMED,
+                    "Nothing was restored, since the request would also replace tables that it does not name: "
+                            + ReadableUnits.names(unnamed)
+                            + ". The field rename does not select tables. List the tables to restore in table_names.");
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.outrigger.backup.internal.operation.restore;
 
 import dev.outrigger.backup.spi.TableName;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -10,6 +12,7 @@ import java.util.Set;
  *
  * @param tables the expected outcome of each table
  * @param replaced the tables that exist and would be replaced, by their names after the restore
+ * @param setAside the directory that would get the old files of each table
  * @param downloadBytes the length of the files that would be downloaded
  * @param restoredBytes their length after unpacking
  * @param usableBytes the free space for restored tables; empty if unknown
@@ -17,6 +20,7 @@ import java.util.Set;
 public record RestorePreview(
         List<TableRestoreOutcome> tables,
         Set<TableName> replaced,
+        Map<TableName, Path> setAside,
         long downloadBytes,
         long restoredBytes,
         OptionalLong usableBytes) {}

@@ -3,17 +3,20 @@ package dev.outrigger.backup.internal.operation.restore;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RestoreContext;
-import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -37,6 +40,9 @@ public final class SingleNodeRestore {
     private final RestoreId restore;
     private final Consumer<String> warnings;
     private final Consumer<RestorePlan> tableChanges;
+
+    /** The tables whose old files this attempt has seen. */
+    private final Set<TableName> replaced = new LinkedHashSet<>();
 
     /** Creates a restore whose plan is already stored, and ignores its warnings. */
     public SingleNodeRestore(RestoreContext context, RestoreId restore, BackupRepository.Opener repositories) {
@@ -101,6 +107,7 @@ public final class SingleNodeRestore {
             }
             throw e;
         } finally {
+            reportRemoved(replaced);
             member.forgetSettled(List.of());
         }
     }
@@ -149,28 +156,38 @@ public final class SingleNodeRestore {
     }
 
     private void drop(Staging key) {
-        reportRemoved(key);
+        boolean hasReplaced = context.setAside().hasReplaced(restore, key.table());
         try {
             context.target().drop(restore, key.table());
         } catch (Exception e) {
             // The table is live. The next start finds the rest, because it belongs to no plan.
             LOG.warn(
-                    "Restore {}: the replaced files of table {} could not be removed. The node tries again at its next start.",
+                    "Restore {}: the replaced files of table {} could not be set aside or removed. The node tries again at its next start.",
                     restore,
                     key.table(),
                     e);
         }
+        if (hasReplaced) {
+            replaced.add(key.table());
+            reportRemoved(List.of(key.table()));
+        }
     }
 
-    private void reportRemoved(Staging key) {
-        try {
-            TableLayout.of(context.target()).removes(restore, key.table()).ifPresent(warning -> {
-                LOG.warn("Restore {}: {}", restore, warning);
-                warnings.accept(warning);
-            });
-        } catch (IOException | RuntimeException e) {
-            // The disk may be full until the replaced table is dropped.
-            LOG.warn("Restore {}: what is removed with table {} could not be recorded", restore, key.table(), e);
+    /** Warns of the replaced tables that have gone already, since the volume is short of space or a later table has needed the room. */
+    private void reportRemoved(Collection<TableName> tables) {
+        for (TableName table : tables) {
+            if (!context.setAside().hasReplaced(restore, table)) {
+                try {
+                    warnings.accept("The replaced table " + table + " is already removed, as happens when the volume is"
+                            + " short of space. What no backup has of it is lost.");
+                } catch (RuntimeException e) {
+                    LOG.warn(
+                            "Restore {}: the removal of the replaced table {} could not be recorded",
+                            restore,
+                            table,
+                            e);
+                }
+            }
         }
     }
 

@@ -15,6 +15,7 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -57,7 +58,9 @@ public final class TestRestoreSpaceCheck {
         if (!shards.isEmpty() && hasFingerprints(largest.get(), repository)) {
             RestoreId id = new RestoreId(UUID.randomUUID().toString());
             try {
-                require(context, id, table, shards);
+                long needed = rawBytes(shards);
+                long reserve = reserve(context, id, table, shards);
+                require(table, needed, reserve, context.obtainableBytes(needed + reserve));
             } finally {
                 context.target().abort(id, table);
             }
@@ -74,7 +77,7 @@ public final class TestRestoreSpaceCheck {
     }
 
     /**
-     * Checks the space for shards of one table. Creates a staging directory, which the caller removes.
+     * Checks the space for shards of one table, and removes replaced tables if they need the room. Creates a staging directory, which the caller removes.
      *
      * @return the bytes that must stay free
      * @throws RejectedRequestException with {@code NO_SPACE} if there is not enough
@@ -82,18 +85,27 @@ public final class TestRestoreSpaceCheck {
      */
     static long require(RestoreContext context, RestoreId id, TableName table, List<ManifestShard> shards)
             throws Exception {
-        long needed = shards.stream().mapToLong(ManifestShard::rawBytes).reduce(0, Math::addExact);
-
-        long reserve = Files.getFileStore(
-                                context.target().stage(id, table, shards.get(0).id()))
-                        .getTotalSpace()
-                / RESERVE;
-        require(context, table, needed, reserve);
+        long reserve = reserve(context, id, table, shards);
+        require(context, table, rawBytes(shards), reserve);
         return reserve;
     }
 
+    private static long rawBytes(List<ManifestShard> shards) {
+        return shards.stream().mapToLong(ManifestShard::rawBytes).reduce(0, Math::addExact);
+    }
+
+    private static long reserve(RestoreContext context, RestoreId id, TableName table, List<ManifestShard> shards)
+            throws Exception {
+        Path staging = context.target().stage(id, table, shards.get(0).id());
+        return Files.getFileStore(staging).getTotalSpace() / RESERVE;
+    }
+
     static void require(RestoreContext context, TableName table, long needed, long reserve) throws Exception {
-        long usable = context.target().usableBytes();
+        require(table, needed, reserve, context.makeRoom(needed + reserve, "a test restore"));
+    }
+
+    private static void require(TableName table, long needed, long reserve, long usable)
+            throws RejectedRequestException {
         if (usable - needed < reserve) {
             throw new RejectedRequestException(
                     Reason.NO_SPACE,

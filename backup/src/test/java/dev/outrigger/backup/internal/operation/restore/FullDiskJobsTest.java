@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
@@ -154,7 +155,8 @@ class FullDiskJobsTest {
                 2,
                 (location, backup, file, reason) -> {},
                 new TestRestorePreemption(),
-                new KnownFiles());
+                new KnownFiles(),
+                SetAsideTables.NONE);
         RestoreRequest request =
                 new RestoreRequest(ID, TestRepository.MEMORY, List.of(), RestoreMode.OVERWRITE, Map.of());
         RestorePlan plan = new RestorePlanner(context, repository(store), (table, shard) -> true)

@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.disk.IoAction;
@@ -62,7 +63,8 @@ class PrefetchingRestoreTest {
                 1,
                 (location, id, file, reason) -> reported.add(file.name()),
                 new TestRestorePreemption(),
-                new KnownFiles());
+                new KnownFiles(),
+                SetAsideTables.NONE);
         new RestorePlans(fixture.plans)
                 .create(new RestorePlanner(context, repository(store), (table, shard) -> true)
                         .plan(RESTORE, RestoreFixture.request(RestoreMode.OVERWRITE), DryRunDepth.METADATA));

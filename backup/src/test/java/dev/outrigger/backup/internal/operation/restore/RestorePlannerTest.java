@@ -11,6 +11,7 @@ import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
@@ -257,7 +258,8 @@ class RestorePlannerTest {
                 1,
                 (location, backup, file, reason) -> {},
                 new TestRestorePreemption(),
-                new KnownFiles());
+                new KnownFiles(),
+                SetAsideTables.NONE);
     }
 
     @Test
