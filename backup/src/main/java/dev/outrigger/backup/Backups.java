@@ -383,11 +383,13 @@ public final class Backups implements Extension, AutoCloseable {
         List<FindingSource> sources = new ArrayList<>();
         sources.add(upkeepCheck.retentionFindings());
         sources.add(replacedTables);
+        sources.add(services.missing());
         return sources;
     }
 
     private void compareSettings(BackupSettings ofSidecar) {
         unusedSettings.compare(ofSidecar);
+        services.missing().learn(ofSidecar);
         if (startCalled.get() && policies.restrictions().active().pause()) {
             scheduled = false;
             schedule(); // Cancels what was planned without the pause.
@@ -398,7 +400,8 @@ public final class Backups implements Extension, AutoCloseable {
     /** Returns the status line about backups. Failures come last, since they are whole sentences. */
     private String backupLine() {
         boolean restored = services.toolRestores().learnedAt().isPresent();
-        String summary = services.metrics().lastBackup(services.backup().writer(), restored)
+        String byJobs = services.metrics().lastBackup(services.backup().writer(), restored);
+        String summary = services.missing().describeLastBackup(byJobs)
                 + scheduler.report().outlook();
         return latest.describeFailures()
                 .map(failures -> Sentences.join(summary, failures))
@@ -455,6 +458,7 @@ public final class Backups implements Extension, AutoCloseable {
      * The check of that directory calls this again when it has space.
      */
     private void schedule() {
+        services.missing().save(); // Before the planned runs are canceled, which show the schedule of an upgraded node.
         try {
             policies.locations().forEach(storedBackups::submitCleanupOnce);
             backups.locations().stream()
@@ -485,6 +489,7 @@ public final class Backups implements Extension, AutoCloseable {
             scheduler.maintain();
         }
         deadlines.save();
+        services.missing().save();
     }
 
     /**

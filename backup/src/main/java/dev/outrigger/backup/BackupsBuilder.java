@@ -85,7 +85,7 @@ public final class BackupsBuilder {
     final List<Location> roots = new ArrayList<>();
     final Map<String, HostTaskType> hostTasks = new LinkedHashMap<>();
     ConfiguredPolicies policies = new ConfiguredPolicies(List.of());
-    private final OperatorPolicy operatorPolicy = new OperatorPolicy();
+    final OperatorPolicy operatorPolicy = new OperatorPolicy();
     final List<Location> onlyRead = new ArrayList<>();
     private S3Settings s3 = S3Settings.builder().build();
     private final List<OperatorS3Settings> operatorS3 = new ArrayList<>();

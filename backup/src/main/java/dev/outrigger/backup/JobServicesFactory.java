@@ -17,6 +17,8 @@ import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreReadinessGate;
 import dev.outrigger.backup.internal.job.RestoreTask;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
+import dev.outrigger.backup.internal.job.missing.MissingItems;
+import dev.outrigger.backup.internal.job.missing.WatchedSettings;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.node.JobStateStores;
 import dev.outrigger.backup.internal.node.Topology;
@@ -28,6 +30,7 @@ import dev.outrigger.backup.internal.operation.replacement.SharedLineage;
 import dev.outrigger.backup.internal.repository.ObjectStoreFactory;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.TimedStoreCalls;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonReader;
@@ -121,8 +124,8 @@ final class JobServicesFactory {
                 replacement,
                 jobStores.toolRestores(),
                 emptiedDataDetector(settings, locations, tracker),
-                new OutageTracker(
-                        backup.ticker(), Collections.min(List.of(settings.retryFor, settings.taskOptions.maxWait()))),
+                missingItems(settings, jobStores, backup, queue),
+                outageTracker(settings, backup),
                 settings.bytesPerSecond.isPresent(),
                 settings.nanoTime);
     }
@@ -148,6 +151,31 @@ final class JobServicesFactory {
                 tracker,
                 settings.placement.isEmpty() ? TableLayout.of(settings.source).filesAtStart() : List.of(),
                 reserved);
+    }
+
+    private static MissingItems missingItems(
+            BackupsBuilder settings, JobStateStores jobStores, BackupContext backup, TaskQueue queue) {
+        ConfiguredPolicies policies = settings.policies;
+        WatchedSettings watched = new WatchedSettings(
+                settings.placement.isPresent() ? settings.nodeId : "",
+                policies.locations().stream()
+                        .filter(location -> policies.schedule(location).isPresent())
+                        .toList(),
+                settings.operatorPolicy.setsSchedule(),
+                settings.keys.signingKey().isPresent(),
+                settings.keySources.isSigningKeySet);
+        return MissingItems.open(
+                settings.stateDirectory,
+                settings.placement.map(any -> jobStores.plans()),
+                backup,
+                policies.locations(),
+                watched,
+                queue);
+    }
+
+    private static OutageTracker outageTracker(BackupsBuilder settings, BackupContext backup) {
+        return new OutageTracker(
+                backup.ticker(), Collections.min(List.of(settings.retryFor, settings.taskOptions.maxWait())));
     }
 
     private static BackupContext backupContext(

@@ -26,6 +26,10 @@ final class KeySources {
     private static final Pattern PUBLIC_KEYS = Pattern.compile("(age1\\w{58}\\s*){1,16}");
 
     Optional<Source<SigningKey>> signingKey = Optional.empty();
+
+    /** Whether the operator has set the signing key, if only to {@code none}. */
+    boolean isSigningKeySet;
+
     final List<Source<SigningKey>> alsoAccepted = new ArrayList<>();
     boolean unsignedAccepted;
     boolean clearAllowed;
@@ -106,9 +110,10 @@ final class KeySources {
     /** Replaces the sources that an operator has set. Reads no file. */
     void apply(Settings settings) {
         KeySettings files = new KeySettings(settings);
-        files.ifFileSet(
-                Setting.BACKUP_SIGNING_KEY_FILE,
-                file -> signingKey = file.map(path -> signingKeyIn(new KeyFile("backup-signing-key-file", path))));
+        files.ifFileSet(Setting.BACKUP_SIGNING_KEY_FILE, file -> {
+            signingKey = file.map(path -> signingKeyIn(new KeyFile("backup-signing-key-file", path)));
+            isSigningKeySet = true;
+        });
         files.ifFilesListed(Setting.BACKUP_ACCEPT_SIGNING_KEY_FILE, this::replaceAccepted);
         settings.ifSet(Setting.BACKUP_ACCEPT_UNSIGNED, word -> unsignedAccepted = TypedValues.flag(word));
         files.ifFileSet(

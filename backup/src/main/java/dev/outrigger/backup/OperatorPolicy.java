@@ -106,6 +106,11 @@ final class OperatorPolicy {
         return given.isEmpty();
     }
 
+    /** Tells whether the operator has set the schedule of backups, if only to {@code none}. */
+    boolean setsSchedule() {
+        return at.isSet || every.isSet;
+    }
+
     boolean paused() {
         return paused;
     }

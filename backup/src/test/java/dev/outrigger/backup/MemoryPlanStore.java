@@ -38,7 +38,7 @@ public final class MemoryPlanStore implements PlanStore {
     /** Lists all entries but those that a cluster always has. */
     public List<StoredPlan> ofJobs() throws IOException {
         return list().stream()
-                .filter(plan -> !Set.of("clock-lineage", "clock-deadlines")
+                .filter(plan -> !Set.of("clock-lineage", "clock-deadlines", "clock-expected")
                         .contains(plan.restore().value()))
                 .toList();
     }

@@ -42,6 +42,9 @@ public final class BackupTask extends JobAttempt {
     private final Optional<String> whyLate;
     private final BackupClaimFence turn;
 
+    /** Whether the store has told this attempt if the previous backup exists. */
+    private boolean hasLookedForLast;
+
     /**
      * @param guard empty if unencrypted backups are always allowed
      * @param whyLate empty unless the schedule no longer lets this backup begin
@@ -93,6 +96,7 @@ public final class BackupTask extends JobAttempt {
                 request.id(),
                 request.location(),
                 outcome.outcome().label());
+        services.missing().completed(request, hasLookedForLast);
         services.toolRestores().backedUp();
         services.filledTables()
                 .look(outcome.tables().stream()
@@ -124,6 +128,8 @@ public final class BackupTask extends JobAttempt {
                     .beforeBackup(
                             repository.retrying(Retries.none(control)),
                             request.tables().isEmpty()));
+            services.missing().share();
+            hasLookedForLast = services.missing().lookAt(repository.retrying(Retries.none(control)));
             BackupOutcome outcome = runInTurn(attempt, snapshots);
             return repository.caveats().contains(StoreCaveat.HIDES_UPLOADS)
                     ? outcome.withWarning(StoreCaveat.HIDES_UPLOADS.warning())

@@ -59,6 +59,7 @@ public final class CleanupTask extends StoredBackupTask {
         Long lastCleanup = null;
         if (!request.dryRun()) {
             services.repositories().probe(repository);
+            services.missing().lookAt(repository);
             if (rule.isPresent()) {
                 services.replacement().beforeRule(repository);
             }

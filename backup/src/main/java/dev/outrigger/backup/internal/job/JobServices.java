@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
+import dev.outrigger.backup.internal.job.missing.MissingItems;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
@@ -36,6 +37,7 @@ public record JobServices(
         ReplacementService replacement,
         ToolRestores toolRestores,
         EmptiedDataDetector filledTables,
+        MissingItems missing,
         OutageTracker outages,
         boolean hasRate,
         LongSupplier nanoTime) {

@@ -99,6 +99,7 @@ public final class TestRestoreTask extends StoredBackupTask {
                 ? request.backup()
                 : new WriterBackups(context, repository, context.writer()).newestGood();
         if (testedBackup.isEmpty()) {
+            services.missing().requireNoMissingBackup(repository);
             control.log("there is no good backup for a test restore");
             return TaskResult.none();
         }

@@ -80,11 +80,14 @@ public final class VerifyTask extends StoredBackupTask {
         });
     }
 
-    private TaskResult verifyAll(BackupRepository repository) throws IOException {
+    private TaskResult verifyAll(BackupRepository repository) throws IOException, RejectedRequestException {
         List<BackupVerifier.Verified> verified = new ArrayList<>();
         try {
             VerifyAll verifyAll = new VerifyAll(context, repository, verified::add, control);
             VerifyAll.Result result = runOrResume(verifyAll);
+            if (result.backups() == 0) {
+                services.missing().requireNoMissingBackup(repository);
+            }
             if (!services.hasRate()) {
                 summary.recordRead(result.unpackedBytes(), result.unpackTime(), false);
             }

@@ -36,7 +36,7 @@ final class HelpFooters {
             of a node. The command restore treats them like options, so its errors can
             quote a path or a malformed value, but no key. The other commands differ:
               - An unusable variable only causes a warning. If one signing key is
-                unusable, no signature is checked.
+                unusable, verify fails, and the others check no signature.
               - A wrong or missing signature fails verify, and only warns elsewhere.
               - The region of the node applies only to the endpoint of the node.
 

@@ -93,14 +93,18 @@ final class NodeEnvironment {
                 .orElse(false);
     }
 
-    /** Returns the node's own signing key, and then the others that it accepts. Returns none if one is unusable: its backups would look forged. */
+    /**
+     * Returns the node's own signing key, and then the others that it accepts. If one is unusable, its backups would look forged. A command that
+     * can do without signatures then gets no key, and any other fails.
+     */
     List<SigningKeyFile> signingKeys() {
-        return use("No signature is checked.", this::readSigningKeys).orElse(List.of());
+        return use(policy.needsSigningKeys(), "No signature is checked.", this::readSigningKeys)
+                .orElse(List.of());
     }
 
     /** Returns empty if no identity file is named. Returns no identities if the file is missing, and the policy is binding. */
     Optional<Identities> identities() {
-        return use("Nothing can be decrypted.", this::readIdentities);
+        return use(policy.isBinding(), "Nothing can be decrypted.", this::readIdentities);
     }
 
     /** Names the variables that were used, so that the operator knows where a store or a key has come from. */
@@ -119,12 +123,12 @@ final class NodeEnvironment {
     }
 
     /** @param consequence what it means for the command if it continues without these variables */
-    private <T> Optional<T> use(String consequence, Reader<T> reader) {
+    private <T> Optional<T> use(boolean isRequired, String consequence, Reader<T> reader) {
         Set<Setting> before = Set.copyOf(used);
         try {
             return reader.read();
         } catch (IOException | IllegalArgumentException e) {
-            if (policy.isBinding()) {
+            if (isRequired) {
                 // Omits the cause, which may quote a password.
                 throw new ToolException(ExitCode.USAGE, String.valueOf(e.getMessage()));
             }
@@ -135,7 +139,7 @@ final class NodeEnvironment {
     }
 
     private Optional<String> text(Setting setting, String expected, Consumer<String> check) {
-        return use("A variable is ignored.", () -> {
+        return use(policy.isBinding(), "A variable is ignored.", () -> {
             parse(setting, expected, settings -> settings.ifSet(setting, check));
             peek(setting).ifPresent(any -> used.add(setting));
             return peek(setting);

@@ -11,13 +11,18 @@ import dev.outrigger.backup.internal.format.manifest.BadManifestException.Kind;
 enum VariablePolicy {
     /** The variables count like options, since the command gives a node its data. Also the policy for a key that an option gives. */
     BINDING,
-    /** Like {@link #ADVISORY}, but a wrong or missing signature fails the command. Success would vouch for a backup that the node refuses. */
+    /** Like {@link #ADVISORY}, but a wrong or missing signature, or an unusable signing key, fails the command. Success would vouch for a forgery. */
     VERIFYING,
     /** AWS settings come first, and nothing in the variables fails the command. */
     ADVISORY;
 
     boolean isBinding() {
         return this == BINDING;
+    }
+
+    /** Tells whether a variable that names an unusable signing key fails the command. */
+    boolean needsSigningKeys() {
+        return this != ADVISORY;
     }
 
     /** Tells whether a manifest that was refused for this reason is read all the same, with a warning. */

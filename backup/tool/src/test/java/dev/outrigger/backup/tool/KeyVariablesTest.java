@@ -201,11 +201,16 @@ class KeyVariablesTest extends ToolTestBase {
 
     @ParameterizedTest
     @MethodSource("unusableVariables")
-    void anUnusableVariableWarnsWithoutItsValueAndChangesNothing(String name, String value, String cause)
+    void anUnusableVariableIsNamedWithoutItsValueAndFailsOnlyACheckOfSignatures(String name, String value, String cause)
             throws Exception {
         variables.put(name, value);
 
         for (String command : COMMANDS) {
+            if (command.equals(VERIFY) && List.of(SIGNING, ACCEPTED).contains(name)) {
+                Run run = tool(command).failed(ExitCode.USAGE, name, cause);
+                assertThat(run.err()).doesNotContain(value, home.toString());
+                continue;
+            }
             for (String line : List.of(command, command + " --json --verbose")) {
                 Run run = tool(line).warned(name, cause);
 
@@ -223,7 +228,8 @@ class KeyVariablesTest extends ToolTestBase {
         assumeFalse(Files.isReadable(key), "root reads every file");
         variables.put(SIGNING, "right.key");
 
-        tool(VERIFY).warned(SIGNING, "permission is denied");
+        tool(LIST).warned(SIGNING, "permission is denied");
+        tool(VERIFY).failed(ExitCode.USAGE, SIGNING, "permission is denied");
     }
 
     @Test
@@ -239,7 +245,7 @@ class KeyVariablesTest extends ToolTestBase {
     void aBackupOfAnUnusableKeyDoesNotContradictTheOtherKeys() throws Exception {
         variables.putAll(Map.of(SIGNING, "wrong.key", ACCEPTED, "absent.key"));
 
-        Run run = tool(VERIFY + " --json").warned("No signature is checked", ACCEPTED);
+        Run run = tool(SHOW + " --json").warned("No signature is checked", ACCEPTED);
 
         assertThat(signature(run)).isEqualTo("not_checked");
         assertThat(run.variables()).isEmpty();

@@ -231,8 +231,12 @@ public final class LatestBackupOutcomes {
                         .orElse(0));
     }
 
-    /** Returns a thread that exchanges the latest backups and the deadlines with the other members. The caller starts and stops it. */
-    public RepeatingThread sharing(PlanStore plans, Duration interval) {
+    /**
+     * Returns a thread that exchanges the latest backups and the deadlines with the other members. The caller starts and stops it.
+     *
+     * @param alsoShare exchanges further state on the same thread
+     */
+    public RepeatingThread sharing(PlanStore plans, Duration interval, Runnable alsoShare) {
         SharedDeadlines sharedDeadlines = deadlines.shareIn(plans);
         return new RepeatingThread("outrigger-backup-latest", LOG, interval, () -> {
             try {
@@ -241,6 +245,7 @@ public final class LatestBackupOutcomes {
             } catch (IOException e) { // The cluster has no majority, which its own checks tell.
                 LOG.debug("The latest backups of the other members are not known", e);
             }
+            alsoShare.run();
             return interval.toNanos();
         });
     }

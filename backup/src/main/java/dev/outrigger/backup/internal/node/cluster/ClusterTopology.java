@@ -77,7 +77,8 @@ public final class ClusterTopology implements Topology {
                 pollInterval.multipliedBy(2),
                 (staging, others) ->
                         new Reconciler(services.restore(), placement, restores, staging, others, cluster.clock()));
-        this.latestSharing = latest.sharing(services.restore().plans(), pollInterval.multipliedBy(POLLS_PER_SHARING));
+        this.latestSharing = latest.sharing(
+                services.restore().plans(), pollInterval.multipliedBy(POLLS_PER_SHARING), services.missing()::share);
     }
 
     /** Creates the topology of a member. */

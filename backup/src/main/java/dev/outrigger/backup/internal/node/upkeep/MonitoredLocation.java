@@ -89,6 +89,7 @@ final class MonitoredLocation {
     private Optional<Result> scan() {
         Optional<Result> found = Optional.empty();
         try (BackupRepository repository = services.repositories().open(location)) {
+            services.missing().lookAt(repository);
             LocationProblemScan scan = new LocationProblemScan(services, repository);
             found = Optional.of(scan.run());
             lostTables.update(location, scan.tables());
@@ -103,9 +104,13 @@ final class MonitoredLocation {
     }
 
     private synchronized void scheduleNext(Optional<Result> found) {
-        Duration pause = found.map(result -> result.isEmpty() ? INTERVAL : INTERVAL_WHILE_STOPPED)
+        Duration pause = found.map(result -> isWell(result) ? INTERVAL : INTERVAL_WHILE_STOPPED)
                 .orElse(INTERVAL_AFTER_FAILURE);
         dueAt = services.nanoTime().getAsLong() + pause.toNanos();
+    }
+
+    private boolean isWell(Result result) {
+        return result.isEmpty() && !services.missing().hasMissingBackup(location);
     }
 
     /** Returns the latest result; empty until a scan has succeeded. */
@@ -120,7 +125,7 @@ final class MonitoredLocation {
 
     /** Makes a scan due if the last one has found a problem, or the tables are lost. */
     synchronized void repeatIfStopped() {
-        if (call.latest().filter(result -> !result.isEmpty()).isPresent() || lostTables.areLost()) {
+        if (call.latest().filter(result -> !isWell(result)).isPresent() || lostTables.areLost()) {
             scannedChanges = -1;
         }
     }

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 
 /**
  * The check {@code backup-upkeep}: fails while there is an {@link UpkeepProblem} at a location with a policy. Not critical, since the node serves its
- * data all the same. It stores nothing: the location and the records of jobs tell it everything again after a restart. Safe for use by many threads.
+ * data all the same. It stores nothing: the location and the records of the node tell it everything again after a restart. Safe for use by many threads.
  */
 public final class UpkeepCheck implements HealthCheck {
 
@@ -92,6 +92,9 @@ public final class UpkeepCheck implements HealthCheck {
         BackgroundCall.join(scans(), PATIENCE);
         lostTables.askIfDue();
         List<UpkeepProblem> problems = new ArrayList<>();
+        services.missing()
+                .items()
+                .forEach(item -> problems.add(new UpkeepProblem(item.finding().message(), item.remedy())));
         List<String> notes = new ArrayList<>();
         for (MonitoredLocation each : locations) {
             each.problems().ifPresentOrElse(problems::addAll, () -> notes.add(each.location() + " is not read yet"));

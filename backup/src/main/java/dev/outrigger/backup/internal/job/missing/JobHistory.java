@@ -1,0 +1,61 @@
+package dev.outrigger.backup.internal.job.missing;
+
+import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.job.BackupTask;
+import dev.outrigger.backup.internal.job.missing.Expectation.Backup;
+import dev.outrigger.backup.internal.job.missing.Expectations.State;
+import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
+import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
+import dev.outrigger.backup.internal.operation.create.BackupRequest;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.task.Task;
+import dev.outrigger.task.TaskState;
+import java.util.List;
+import java.util.Optional;
+
+/** Derives expectations from the records of jobs, for a node that has stored none: it was upgraded, or a location has just got its policy. */
+record JobHistory(TaskQueue queue) {
+
+    /** Returns the schedules whose next backup the last process has planned. */
+    Expectations schedules(String member) {
+        Expectations found = Expectations.NONE;
+        for (Task task : queue.tasks(BackupScheduler.TYPE).toList()) {
+            Optional<ScheduledJob> job = ScheduledJob.of(task)
+                    .filter(planned -> planned.kind() == ScheduledJob.Kind.BACKUP
+                            && !task.state().isFinal());
+            if (job.isPresent()) {
+                found = found.with(new Expectation.Schedule(member, job.get().location()), State.PRESENT);
+            }
+        }
+        return found;
+    }
+
+    /** Adds the last completed backup at each of some locations, unless a backup of any writer is known there. */
+    Expectations addLastBackups(Expectations known, List<Location> locations, WriterName writer) {
+        Expectations next = known;
+        for (Location location : locations) {
+            if (known.all(Backup.class).noneMatch(each -> each.location().equals(location))) {
+                Optional<Backup> last = lastBackup(location, writer);
+                next = last.isPresent() ? next.with(last.get(), State.PRESENT) : next;
+            }
+        }
+        return next;
+    }
+
+    private Optional<Backup> lastBackup(Location location, WriterName writer) {
+        return queue.tasks(BackupTask.TYPE)
+                .filter(job -> job.state() == TaskState.COMPLETED
+                        && BackupTask.locationOf(job).equals(Optional.of(location)))
+                .findFirst()
+                .map(job -> {
+                    BackupRequest request = BackupRequest.decode(job.payload());
+                    return new Backup(
+                            location,
+                            writer,
+                            request.id(),
+                            request.token(),
+                            job.updatedAt().toEpochMilli());
+                });
+    }
+}
