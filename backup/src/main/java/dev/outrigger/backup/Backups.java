@@ -59,6 +59,7 @@ import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.Location;
+import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.internal.DryRunGuard;
@@ -163,7 +164,8 @@ public final class Backups implements Extension, AutoCloseable {
     private final LatestBackupOutcomes latest;
     private final ReplacementSearch search;
     private final ReplacementCheck replacementCheck;
-    private final Optional<RestoreWait> restoreWait;
+    private final RestoreWait restoreWait;
+    private final Optional<ReadinessGate> waitGate;
     private final Object closeLock = new Object();
 
     Backups(BackupsBuilder settings, JobStateStores jobStores) {
@@ -218,7 +220,9 @@ public final class Backups implements Extension, AutoCloseable {
         topology.open(settings.taskOptions);
         settings.hostTasks.forEach((type, task) -> queue.addType(type, task.options(), task.handler()));
         this.restoreWait =
-                newRestoreWait(settings); // After the topology has learned what the backup tool has restored.
+                new RestoreWait(settings.waitMode(), services.replacement(), search, policies.restrictions());
+        updateWait(); // After the topology has learned what the backup tool has restored.
+        this.waitGate = restoreWait.gate();
         services.replacement().watch(this::replacementChanged);
         closedTables.start();
     }
@@ -232,21 +236,31 @@ public final class Backups implements Extension, AutoCloseable {
                 () -> !startedByHost || started);
     }
 
-    private Optional<RestoreWait> newRestoreWait(BackupsBuilder settings) {
-        return settings.waitForRestore
-                ? Optional.of(RestoreWait.open(
-                        settings.stateDirectory, services.replacement(), search, policies.restrictions()))
-                : Optional.empty();
-    }
-
     private void replacementChanged() {
         search.logNotice();
         replacementCheck.update();
         services.restoreGate().noticeChanged();
-        if (restoreWait.isPresent() && restoreWait.get().update() && startCalled.get()) {
+        updateWait();
+    }
+
+    private void updateWait() {
+        boolean hasChanged = restoreWait.update();
+        if (!policies.restrictions().waitsForRestore()) {
+            services.filledTables().endStart();
+        }
+        if (hasChanged && startCalled.get()) {
             scheduled = false;
             schedule();
         }
+    }
+
+    /** Drives the wait for a restore, also while the state directory is full, and before a host starts the jobs. */
+    private HealthResult checkState() {
+        if (policies.restrictions().waitsForRestore()) {
+            search.startIfDue();
+            updateWait();
+        }
+        return stateCheck.check();
     }
 
     Collection<Task> jobs() {
@@ -323,7 +337,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .gate(services.restoreGate().gate())
                 .gate(closedTables.gate())
                 .check(ClosedTablesCheck.NAME, ClosedTablesCheck.OPTIONS, replacedTables.before(closedTables))
-                .check(StateDirectoryCheck.NAME, StateDirectoryCheck.OPTIONS, stateCheck)
+                .check(StateDirectoryCheck.NAME, StateDirectoryCheck.OPTIONS, this::checkState)
                 .check(LocationCheck.NAME, LocationCheck.OPTIONS, locationCheck)
                 .check(LatestBackupOutcomes.CHECK, LatestBackupOutcomes.OPTIONS, () -> outlook.addTo(latest.check()))
                 .check(UpkeepCheck.NAME, UpkeepCheck.OPTIONS, upkeepCheck)
@@ -347,7 +361,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .whenDrained(this::close);
         keysCheck.ifPresent(
                 check -> new LibraryRegistrar(registrar).check(PrivateKeysCheck.NAME, PrivateKeysCheck.OPTIONS, check));
-        restoreWait.ifPresent(wait -> new LibraryRegistrar(registrar).gate(wait.gate()));
+        waitGate.ifPresent(gate -> new LibraryRegistrar(registrar).gate(gate));
         if (!startedByHost) {
             // Probes are answered before the start hooks run. A host that starts the jobs may wait for readiness first.
             new LibraryRegistrar(registrar).gate(jobsGate);
@@ -438,8 +452,13 @@ public final class Backups implements Extension, AutoCloseable {
      * <p>If the sidecar has not started yet, backups, cleanups and scheduled jobs wait for it, because its settings may
      * forbid them. They wait at most an hour if this object is already installed in the sidecar's builder, and
      * otherwise at most 30 seconds. Restores and the tasks of the host do not wait.
+     *
+     * <p>On a node that has {@linkplain BackupsBuilder#startedEmpty started empty}, this method waits up to 2 seconds for the search for its backups.
      */
     public void start() {
+        if (!startCalled.get()) {
+            restoreWait.awaitSearch();
+        }
         if (startCalled.compareAndSet(false, true)) {
             topology.start();
             schedule();
@@ -477,10 +496,10 @@ public final class Backups implements Extension, AutoCloseable {
         try {
             services.toolRestores().save();
         } catch (IOException e) {
-            LOG.debug("What the backup tool has restored cannot be recorded yet", e);
+            LOG.debug("What the node has learned of its data cannot be recorded yet", e);
         }
-        // A host that starts the jobs may wait for readiness first. With waitForRestore, that needs the search.
-        if (started || !startedByHost || restoreWait.isPresent()) {
+        // A host that starts the jobs may wait for readiness first. The wait for a restore needs the search.
+        if (started || !startedByHost || waitGate.isPresent()) {
             search.startIfDue();
         }
         if (started && !scheduled) {

@@ -18,6 +18,7 @@ import dev.outrigger.backup.internal.node.cluster.ClusterContext;
 import dev.outrigger.backup.internal.node.cluster.ClusterTopology;
 import dev.outrigger.backup.internal.node.cluster.PeerClient;
 import dev.outrigger.backup.internal.node.cluster.PeerHttpClient;
+import dev.outrigger.backup.internal.operation.replacement.RestoreWait;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestoreMarkers;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
@@ -108,7 +109,8 @@ public final class BackupsBuilder {
             Math.min(MAX_DEFAULT_PARALLEL_SHARDS, Runtime.getRuntime().availableProcessors());
     Compression compression = Compression.DEFAULT.withWorkers(2);
     boolean startedByHost;
-    boolean waitForRestore;
+    RestoreWait.Mode waitForRestore = RestoreWait.Mode.DEFAULT;
+    boolean startedEmpty;
     InstantSource clock = InstantSource.system();
     LongSupplier nanoTime = System::nanoTime;
     Duration retryFor = OutageTracker.MAX_DURATION;
@@ -196,7 +198,8 @@ public final class BackupsBuilder {
         settings.ifListed(Setting.BACKUP_ONLY_READ, locations -> replace(onlyRead, locations));
         settings.ifSet(Setting.ALLOW_UNCONDITIONAL_STORE, word -> unconditionalAllowed = TypedValues.flag(word));
         settings.ifSet(Setting.BACKUP_ALLOW_CLEAR, word -> keySources.clearAllowed = TypedValues.flag(word));
-        settings.ifSet(Setting.BACKUP_WAIT_FOR_RESTORE, word -> waitForRestore = TypedValues.flag(word));
+        settings.ifSet(
+                Setting.BACKUP_WAIT_FOR_RESTORE, word -> waitForRestore = RestoreWait.Mode.of(TypedValues.flag(word)));
         settings.ifSet(Setting.BACKUP_BYTES_PER_SECOND, text -> bytesPerSecond = OperatorRateLimit.parse(text));
         settings.ifSet(Setting.BACKUP_PARALLEL_SHARDS, text -> parallelShards(Integer.parseInt(text.strip())));
         settings.ifSet(Setting.BACKUP_WRITER, text -> operatorWriter = Optional.of(OperatorWriter.parse(text)));
@@ -626,7 +629,7 @@ public final class BackupsBuilder {
     }
 
     /**
-     * Keeps a node with new data unready, so that it serves no empty tables after it has lost its disk. The data is new
+     * Keeps a node with new data unready, even if its tables have files or a location does not answer. The data is new
      * if the state directory is, or if {@code DirectoryTables} finds the data directory emptied.
      * The node waits until it has searched its roots and the locations of its policies. If it finds older backups of
      * its own writer, it goes on waiting until an operator restores all tables or dismisses the replacement notice.
@@ -636,10 +639,23 @@ public final class BackupsBuilder {
      * <p>With {@link #startedByHost()}, do not wait for readiness before {@link Backups#start()}, because no restore
      * could run. A member of a cluster cannot wait: {@link #open()} then throws an {@link IllegalArgumentException}.
      *
-     * <p>Default: a node that may have lost its data is ready, but degraded.
+     * <p>Default: a single node waits only if its tables were {@linkplain #startedEmpty empty at the start}, and it has
+     * not been ready since. A location that does not answer then delays it by at most 30 seconds.
      */
     public BackupsBuilder waitForRestore() {
-        waitForRestore = true;
+        waitForRestore = RestoreWait.Mode.ALWAYS;
+        return this;
+    }
+
+    /**
+     * Reports whether this process has found none of the host's data, as on a new disk. A single node then
+     * {@linkplain #waitForRestore() waits for a restore} if it finds backups of its own writer that it does not remember.
+     * The report is stored until a restore or a dismissal, so call {@link #open()} before the engine creates its files.
+     *
+     * <p>Default: {@code false}. If the source is a {@code DirectoryTables}, the library finds this out itself.
+     */
+    public BackupsBuilder startedEmpty(boolean empty) {
+        startedEmpty = empty;
         return this;
     }
 
@@ -715,6 +731,10 @@ public final class BackupsBuilder {
         return cluster(newPlacement, newPeers.toSpi());
     }
 
+    RestoreWait.Mode waitMode() {
+        return placement.isPresent() ? RestoreWait.Mode.NEVER : waitForRestore;
+    }
+
     /**
      * Checks the settings, and opens the records of earlier jobs in the state directory. It leaves no thread running.
      * Jobs begin to run at the start of the sidecar in which the result is installed, or
@@ -739,7 +759,7 @@ public final class BackupsBuilder {
         RequiredLibraries.check(roots, keys.needJagged());
         BackupsValidation.check(this);
         DirectoryOverlapCheck.reserve(this);
-        JobStateStores jobStores = JobStateStores.open(stateDirectory, plans, clock.instant());
+        JobStateStores jobStores = JobStateStores.open(stateDirectory, plans, placement.isPresent(), clock.instant());
         try {
             ZstdNativeLibrary.load(stateDirectory);
             return new Backups(this, jobStores);

@@ -2,6 +2,7 @@ package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.host.calendar.DurationText;
 import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
+import dev.outrigger.backup.internal.operation.replacement.RestoreWait;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
@@ -33,7 +34,7 @@ final class BackupsValidation {
             throw new IllegalArgumentException(
                     "writer: none (expected: the name of the cluster, in backup-writer or in code)");
         }
-        if (isMember && settings.waitForRestore) {
+        if (isMember && settings.waitForRestore == RestoreWait.Mode.ALWAYS) {
             throw new IllegalArgumentException("backup-wait-for-restore: true (expected: false in a cluster, whose new"
                     + " members get their data from the others). Remove the setting (or the application's code: waitForRestore)."
                     + " If the whole cluster is lost, keep clients away and set backup-paused until it is restored");

@@ -3,9 +3,7 @@ package dev.outrigger.backup;
 import dev.outrigger.backup.internal.format.encryption.KeyFile;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.node.JobStateStores;
-import dev.outrigger.backup.internal.operation.replacement.ReplacementStateFile;
-import dev.outrigger.backup.internal.operation.replacement.RestoreWait;
-import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
+import dev.outrigger.backup.internal.operation.replacement.LineageFile;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
@@ -28,7 +26,7 @@ final class DirectoryOverlapCheck {
             for (Path directory : JobStateStores.directories(settings.stateDirectory)) {
                 layout.reserve("the state of backups", directory);
             }
-            for (String name : List.of(ReplacementStateFile.NAME, ToolRestores.NAME, RestoreWait.NAME)) {
+            for (String name : LineageFile.NAMES) {
                 layout.reserveFile(settings.stateDirectory.resolve(name));
             }
             for (Location location : locations) {

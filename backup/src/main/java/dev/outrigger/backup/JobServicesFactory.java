@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.host.TableLayout;
+import dev.outrigger.backup.internal.host.TableLayoutOwner;
 import dev.outrigger.backup.internal.job.BackupRestoreOrder;
 import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.DamageRecordMigration;
@@ -27,6 +28,7 @@ import dev.outrigger.backup.internal.operation.replacement.LineageTracker;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementService;
 import dev.outrigger.backup.internal.operation.replacement.ShardLossDetector;
 import dev.outrigger.backup.internal.operation.replacement.SharedLineage;
+import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
 import dev.outrigger.backup.internal.repository.ObjectStoreFactory;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.TimedStoreCalls;
@@ -68,12 +70,7 @@ final class JobServicesFactory {
             Supplier<LibraryNames> names) {
         Set<Location> locations = new LinkedHashSet<>(settings.policies.locations());
         locations.addAll(settings.roots);
-        LineageTracker tracker = LineageTracker.open(
-                settings.stateDirectory,
-                jobStores.replacement(),
-                locations,
-                settings.placement.isPresent(),
-                settings.clock);
+        LineageTracker tracker = LineageTracker.open(jobStores.lineage(), locations, settings.clock);
         SharedLineage sharedLineage = new SharedLineage(
                 tracker, () -> created.get().otherMembers().ask(), settings.placement.map(any -> jobStores.plans()));
         BackupContext backup = backupContext(settings, names, sharedLineage.ownership());
@@ -122,7 +119,7 @@ final class JobServicesFactory {
                 new RestoreReadinessGate(),
                 new BackupRestoreOrder(queue, jobStores.plans(), topology::address),
                 replacement,
-                jobStores.toolRestores(),
+                new ToolRestores(tracker),
                 emptiedDataDetector(settings, locations, tracker),
                 missingItems(settings, jobStores, backup, queue),
                 outageTracker(settings, backup),
@@ -150,7 +147,9 @@ final class JobServicesFactory {
         return new EmptiedDataDetector(
                 tracker,
                 settings.placement.isEmpty() ? TableLayout.of(settings.source).filesAtStart() : List.of(),
-                reserved);
+                reserved,
+                settings.source instanceof TableLayoutOwner,
+                settings.startedEmpty);
     }
 
     private static MissingItems missingItems(

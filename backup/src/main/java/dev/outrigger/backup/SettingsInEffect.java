@@ -2,6 +2,7 @@ package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.host.calendar.CronExpression;
+import dev.outrigger.backup.internal.operation.replacement.RestoreWait;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.S3Settings;
@@ -33,7 +34,7 @@ final class SettingsInEffect {
     private final S3Settings s3;
     private final ConfiguredPolicies policies;
     private final KeysInEffect keys;
-    private final boolean waitForRestore;
+    private final RestoreWait.Mode waitForRestore;
     private final OptionalLong bytesPerSecond;
     private final int parallelShards;
 
@@ -43,7 +44,7 @@ final class SettingsInEffect {
         this.writer = builder.writer();
         this.s3 = builder.s3InUse();
         this.policies = builder.policies;
-        this.waitForRestore = builder.waitForRestore;
+        this.waitForRestore = builder.waitMode();
         this.bytesPerSecond = builder.bytesPerSecond;
         this.parallelShards = builder.parallelShards;
         this.keys = new KeysInEffect(builder.keySources, builder.keys);
@@ -73,7 +74,7 @@ final class SettingsInEffect {
             case BACKUP_LOCATION -> TypedValues.is(text, "none") || isLocation(Location.parse(text));
             case BACKUP_WRITER -> text.equals(writer.value());
             case BACKUP_PAUSED -> operatorPolicy(List.of(alone)).paused() == policies.pauseSet();
-            case BACKUP_WAIT_FOR_RESTORE -> TypedValues.flag(text) == waitForRestore;
+            case BACKUP_WAIT_FOR_RESTORE -> RestoreWait.Mode.of(TypedValues.flag(text)) == waitForRestore;
             case BACKUP_BYTES_PER_SECOND -> OperatorRateLimit.parse(text).equals(bytesPerSecond);
             case BACKUP_PARALLEL_SHARDS -> Integer.parseInt(text.strip()) == parallelShards;
             case ALLOW_UNCONDITIONAL_STORE -> TypedValues.flag(text) == s3.unconditionalAllowed();

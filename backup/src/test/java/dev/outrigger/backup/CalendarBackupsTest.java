@@ -251,8 +251,8 @@ class CalendarBackupsTest {
         """)
     void aRecordedRunOfEachVersionContinues(String payload, Instant following) throws Exception {
         Instant due = Instant.parse("2026-11-21T13:07:00Z");
-        try (JobStateStores stores =
-                        JobStateStores.open(directory.resolve("ops"), Optional.empty(), host.node.clock.instant());
+        try (JobStateStores stores = JobStateStores.open(
+                        directory.resolve("ops"), Optional.empty(), false, host.node.clock.instant());
                 TaskQueue queue = TaskQueue.builder(stores.tasks())
                         .clocks(host.node.clock, host.node.clock)
                         .build()) {

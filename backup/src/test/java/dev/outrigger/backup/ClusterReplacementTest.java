@@ -19,7 +19,6 @@ import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -121,7 +120,7 @@ class ClusterReplacementTest {
         awaitAnswer("restore its backup real (", "n1", "n2", "n3");
 
         cluster.node("n1").close();
-        Files.delete(directory.resolve("n1-ops/replacement.json")); // As after the restore of another writer's backup.
+        new StoredLineage(directory.resolve("n1-ops")).endNewData(); // As after the restore of another writer's backup.
         cluster.node("n1").start();
         awaitAnswer("\"state\":null", "n2");
         backUp("n2", "next");
@@ -266,7 +265,7 @@ class ClusterReplacementTest {
     void aMemberThatJoinsHasNoNoteAndPlacesNoHold(boolean upgraded) throws Exception {
         if (upgraded) {
             cluster.node("n2").close();
-            Files.delete(directory.resolve("n2-ops/replacement.json"));
+            new StoredLineage(directory.resolve("n2-ops")).endNewData();
             cluster.node("n2").start();
         }
         loseTheDisks("n3");

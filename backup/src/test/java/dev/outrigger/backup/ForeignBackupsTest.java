@@ -408,7 +408,7 @@ class ForeignBackupsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "{\"format_version\":2}"})
+    @ValueSource(strings = {"", "{\"format_version\":2}", "{\"format_version\":3}"})
     void aLineageThatCannotBeReadCostsNoBackup(String content) throws Exception {
         host.close();
         Files.writeString(host.state.resolve(".lineage.json"), content);

@@ -115,7 +115,7 @@ class LostDataTest {
     }
 
     @Test
-    void withoutTheSettingTheNodeIsOnlyDegradedAndSaysWhatToDo() throws Exception {
+    void withoutTheSettingANodeWhoseTablesHaveFilesIsOnlyDegradedAndSaysWhatToDo() throws Exception {
         host.settings = builder -> builder;
         startOnANewDisk();
         awaitDegraded();
@@ -360,7 +360,7 @@ class LostDataTest {
         assertThat(waits()).isFalse();
 
         host.close();
-        Files.delete(host.state.resolve("replacement.json"));
+        new StoredLineage(host.state).endNewData();
         host.start();
         assertThat(waits()).isFalse();
         assertThat(isDegraded()).isFalse();
@@ -377,6 +377,7 @@ class LostDataTest {
     @Test
     void aStoredEndOfTheWaitOpens() throws Exception {
         host.close();
+        Files.delete(host.state.resolve(".lineage.json"));
         Files.writeString(
                 host.state.resolve("replacement.json"),
                 "{\"format_version\":1,\"since\":\"2026-12-27T08:00:00.250Z\"}");

@@ -68,7 +68,7 @@ final class RecoverySampleWriter {
         host.openTables();
         host.node.install(new TestSidecar());
         host.close();
-        assertThat(host.state.resolve("tool-restores.json")).content().doesNotContain("\"superseded\":[]");
+        assertThat(host.state.resolve(".lineage.json")).content().doesNotContain("\"superseded\":[]");
         assertThat(host.state.resolve(".lineage.json")).content().contains("presumed");
     }
 
@@ -81,7 +81,7 @@ final class RecoverySampleWriter {
         host.settings = RecoverySampleWriter::waiting;
         host.start();
         host.eventually(
-                () -> assertThat(host.state.resolve("restore-wait.json")).exists());
+                () -> assertThat(host.state.resolve(".lineage.json")).content().contains("SEARCHED"));
         host.node.store().setHook(StoreHooks.failingAlways());
         host.restart();
         Operator.soon()

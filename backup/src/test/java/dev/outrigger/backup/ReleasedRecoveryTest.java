@@ -101,7 +101,7 @@ class ReleasedRecoveryTest {
             String cleanup = host.node.jobs("gc").get(0).string("id");
 
             host.close();
-            Files.delete(host.state.resolve("restore-wait.json"));
+            new StoredLineage(host.state).replace(",\"SEARCHED\"", "");
             host.start();
             assertThat(host.node.sidecar.gates).anyMatch(gate -> !gate.isOpen());
 

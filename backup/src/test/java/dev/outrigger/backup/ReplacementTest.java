@@ -337,7 +337,7 @@ class ReplacementTest {
         awaitNothingFound();
 
         node.close();
-        Files.delete(directory.resolve("ops/replacement.json"));
+        new StoredLineage(directory.resolve("ops")).endNewData();
         node.start();
         backUp("next");
         assertThat(node.get("/replacement")).contains("\"state\":null");
@@ -406,14 +406,15 @@ class ReplacementTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{\"format_version\":2}", "{\"format_version\":1,\"since\":\"today\"}"})
-    void aStateThatCannotBeReadStaysAndCostsNoHold(String content) throws Exception {
+    void aStateThatCannotBeReadCostsNoHold(String content) throws Exception {
         loseTheDisk();
         backUp("empty-1");
         node.close();
+        new StoredLineage(directory.resolve("ops"))
+                .replace("\"format_version\":2", "\"format_version\":1,\"last_older\":\"1970-01-01T00:00:00Z\"");
         Files.writeString(directory.resolve("ops/replacement.json"), content);
         node.start();
         backUp("empty-2");
         assertThat(ids()).containsExactly("empty-2", "real");
-        assertThat(directory.resolve("ops/replacement.json")).hasContent(content);
     }
 }

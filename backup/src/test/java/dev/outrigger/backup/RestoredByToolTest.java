@@ -297,7 +297,7 @@ class RestoredByToolTest {
 
         // As after a crash before the marker was cut, or if it cannot be written.
         Files.writeString(host.marker("orders"), restore.marker());
-        Path record = host.state.resolve("tool-restores.json");
+        Path record = host.state.resolve(".lineage.json");
         Files.writeString(
                 record,
                 Files.readString(record)
@@ -315,7 +315,7 @@ class RestoredByToolTest {
     void theMarkerKeepsItsRecordUntilTheStateDirectoryHasIt() throws Exception {
         String job = leaveARestoreUnfinished();
         ToolRestore restore = host.restoreWithTool("real");
-        Path obstacle = host.state.resolve(".tool-restores.json.tmp");
+        Path obstacle = host.state.resolve("..lineage.json.tmp");
         TestFiles.write(obstacle.resolve("file"), ""); // Each write fails, as on a full disk.
         host.start();
         node.await(job, "canceled");
@@ -344,7 +344,7 @@ class RestoredByToolTest {
                 builder -> builder.signingKey(new byte[16]).writer("node-2").allowClear();
         host.restart();
         host.backUp("allowed");
-        assertThat(host.state.resolve("tool-restores.json")).content().contains("\"encrypted\":null");
+        assertThat(host.state.resolve(".lineage.json")).content().contains("\"encrypted\":null");
     }
 
     /** The sample of format version 1. */
@@ -352,6 +352,10 @@ class RestoredByToolTest {
     void aStoredRecordOpens() throws Exception {
         String time = node.stored("real").manifest().orElseThrow().timestamp().toString();
         host.loseTheDisk();
+        TestFiles.write(host.state.resolve("tasks/.lock"), "");
+        TestFiles.write(
+                host.state.resolve("replacement.json"),
+                "{\"format_version\":1,\"since\":\"" + node.clock.instant() + "\"}");
         TestFiles.write(host.state.resolve("tool-restores.json"), """
                 {"format_version":1,"learned_at":"2026-12-27T08:00:00Z","known":["r1"],"superseded":["r0"],"encrypted":null,\
                 "unsettled":[{"restore_id":"r1","backup_id":"real","backup_time":"%s","tables":["orders","users"],\

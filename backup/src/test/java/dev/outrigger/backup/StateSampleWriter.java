@@ -122,7 +122,7 @@ final class StateSampleWriter {
         host.eventually(() -> assertThat(host.holds(TEST_LOCATION)).isNotEmpty());
     }
 
-    /** The restore stays in {@code tool-restores.json}, because the node cannot write its lineage. */
+    /** The restore stays in the markers, because the node cannot write its lineage. */
     private static void unsettled(ReplaceableNode host) throws Exception {
         host.close();
         Path lost = host.state.resolveSibling("lost");
@@ -138,7 +138,7 @@ final class StateSampleWriter {
         host.node.install(new TestSidecar());
         host.close();
         TestFiles.remove(obstacle.getParent());
-        assertThat(host.state.resolve("tool-restores.json")).content().doesNotContain("\"unsettled\":[]");
+        assertThat(host.marker("orders")).content().contains("monday");
     }
 
     /** A node gets more time at its first start after the planned time, so the writer uses that up. */

@@ -45,9 +45,9 @@ public enum BuiltInProblem {
 
     RESTORE_WAIT(
             "gate:backup-wait-for-restore",
-            "The node has a new state directory or an emptied data directory. It has found older backups of its own, or has not searched all its locations yet.",
+            "The node has started with empty tables or a new state directory. It has found older backups of its own, or has not searched all its locations yet.",
             "the message in `/ready`, which names the backup or the location.",
-            "Restore the backup. Dismiss the replacement notice only if no data is missing, because the retention rule may then delete that backup. If a location cannot be searched, check its settings and its store."),
+            "Restore the backup. Dismiss the replacement notice only if no data is missing, because the retention rule may then delete that backup. If a location cannot be searched, check its settings and its store. With backup-wait-for-restore=false, the node serves its present data."),
 
     MAINTENANCE(
             "gate:maintenance",

@@ -3,8 +3,7 @@ package dev.outrigger.backup.internal.node;
 import dev.outrigger.backup.internal.job.queue.FileTaskStore;
 import dev.outrigger.backup.internal.job.queue.TaskStore;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
-import dev.outrigger.backup.internal.operation.replacement.ReplacementStateFile;
-import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
+import dev.outrigger.backup.internal.operation.replacement.LineageFile;
 import dev.outrigger.backup.internal.operation.restore.FilePlanStore;
 import dev.outrigger.backup.internal.operation.restore.UnreadablePlanTracker;
 import dev.outrigger.backup.spi.PlanStore;
@@ -22,11 +21,9 @@ import java.util.stream.Stream;
  * The persistent state of jobs: task records and the plans of restores.
  *
  * @param plans stores the plans, in files or in a store of the host, which is not closed
- * @param replacement stores what the node has found out since the directory was new
- * @param toolRestores stores what the node has learned of restores by the backup tool
+ * @param lineage stores what the node knows of its data and its backups
  */
-public record JobStateStores(
-        TaskStore tasks, UnreadablePlanTracker plans, ReplacementStateFile replacement, ToolRestores toolRestores)
+public record JobStateStores(TaskStore tasks, UnreadablePlanTracker plans, LineageFile lineage)
         implements AutoCloseable {
 
     /** The directory for the parts of large uploads, below the state directory. */
@@ -49,21 +46,21 @@ public record JobStateStores(
      * Opens the stores below a directory. Only one process can have them open.
      *
      * @param hostPlans the plan store of the host, if it has its own
+     * @param isMember whether the node is a member of a cluster
      * @param now recorded if the directory is new
      * @throws IOException if a store cannot be opened, or another process uses it
      */
-    public static JobStateStores open(Path state, Optional<PlanStore> hostPlans, Instant now) throws IOException {
-        // Before the store of tasks has its first file, so that a crash does not make a new directory look used.
-        Optional<ReplacementStateFile> created =
-                isUsed(state.resolve(TASKS)) ? Optional.empty() : Optional.of(ReplacementStateFile.create(state, now));
+    public static JobStateStores open(Path state, Optional<PlanStore> hostPlans, boolean isMember, Instant now)
+            throws IOException {
+        LineageFile lineage = new LineageFile(state, isMember);
+        if (!isUsed(state.resolve(TASKS))) {
+            // Before the store of tasks has its first file, so that a crash does not make a new directory look used.
+            lineage.begin(now);
+        }
         TaskStore tasks = openTasks(state.resolve(TASKS));
         try {
             PlanStore plans = hostPlans.isPresent() ? hostPlans.get() : FilePlanStore.open(state.resolve(PLANS));
-            return new JobStateStores(
-                    tasks,
-                    new UnreadablePlanTracker(plans),
-                    created.orElseGet(() -> ReplacementStateFile.open(state)),
-                    ToolRestores.open(state));
+            return new JobStateStores(tasks, new UnreadablePlanTracker(plans), lineage);
         } catch (IOException | RuntimeException e) {
             tasks.close();
             throw e;

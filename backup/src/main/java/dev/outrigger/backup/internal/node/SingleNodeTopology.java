@@ -111,6 +111,7 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
     @Override
     public Task submit(RestorePlan plan) throws IOException {
         services.toolRestores().save();
+        services.filledTables().endStart(); // From now on, empty tables mean that the work of this restore is lost.
         try {
             plans.create(plan);
             return RestoreTask.enqueue(services.queue(), plan.restore());
@@ -136,12 +137,8 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
                 services.order().unfinishedBackups().map(job -> job.id().value());
         Set<String> jobs = Stream.concat(restores, backups).collect(Collectors.toSet());
         markers.restoredTables().forEach(services.restore().knownFiles()::forget);
-        services.toolRestores().learn(markers, jobs, services.queue().now());
-        if (services.filledTables().wereEmptied()) {
-            services.toolRestores().supersedeAll(jobs); // What they have done so far is gone.
-        }
-        services.filledTables().noteStart(services.queue().now());
-        services.replacement().restoredByTool(services.toolRestores());
+        services.filledTables().noteStart(jobs, services.queue().now());
+        services.toolRestores().learn(markers, jobs, services.queue().now(), services.replacement()::restoredByTool);
         services.order().tablesReplacedFor(job -> services.toolRestores().supersede(new RestoreId(job.value())));
     }
 

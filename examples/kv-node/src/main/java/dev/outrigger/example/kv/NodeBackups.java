@@ -36,6 +36,7 @@ final class NodeBackups {
         Path data = store.directory().path();
         BackupsBuilder builder = Backups.builder(
                         NodeId.loadOrCreate(data, PRODUCT), PRODUCT, version, tables, tables, data.resolve("ops"))
+                .startedEmpty(!store.directory().hasDatabase())
                 .startedByHost();
         options.applyTo(builder, data, secrets);
         settings.accept(builder);

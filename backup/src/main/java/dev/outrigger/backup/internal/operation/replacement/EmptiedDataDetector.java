@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Notices that the data directory was emptied while the state directory has survived. Safe for use by many threads. */
+/** Notices that the tables were empty at the start, even if the state directory has survived. Safe for use by many threads. */
 public final class EmptiedDataDetector {
 
     private static final Log LOG = Log.of("outrigger.backup");
@@ -18,42 +18,59 @@ public final class EmptiedDataDetector {
     private final LineageTracker tracker;
     private final List<FilesAtStart> directories;
     private final List<Path> reserved;
+    private final boolean isEmptyByHost;
+    private final boolean areAllTables;
+
+    /** Whether the directories still have their record of this start. */
+    private volatile boolean isStarting = true;
 
     /**
      * @param directories none if the host keeps its tables in its own way
      * @param reserved the state directory, and the directories with backups
+     * @param areAllTables false if the host has a source of its own, which may have data outside of the directories
+     * @param isEmptyByHost whether the host reports that it has started empty
      */
-    public EmptiedDataDetector(LineageTracker tracker, List<FilesAtStart> directories, List<Path> reserved) {
+    public EmptiedDataDetector(
+            LineageTracker tracker,
+            List<FilesAtStart> directories,
+            List<Path> reserved,
+            boolean areAllTables,
+            boolean isEmptyByHost) {
+        this.areAllTables = areAllTables;
+        this.isEmptyByHost = isEmptyByHost;
         this.tracker = tracker;
         this.directories = directories;
         this.reserved =
                 reserved.stream().map(path -> path.toAbsolutePath().normalize()).toList();
     }
 
-    /** Tells whether no table had a file at the start, although some should. */
-    public boolean wereEmptied() {
-        return !tracker.state().filled().isEmpty()
-                && !directories.isEmpty()
+    /**
+     * Treats the data as new if no table had a file at the start, although some should. Called once, before the node takes requests.
+     *
+     * @param unfinished the ids of the node's own restores and backup jobs that would continue
+     */
+    public void noteStart(Set<String> unfinished, Instant now) {
+        boolean hadNoFiles = !directories.isEmpty()
                 && directories.stream()
                         .allMatch(directory ->
                                 directory.found(reserved).filter(Set::isEmpty).isPresent());
-    }
-
-    /** Treats the data as new if the tables {@link #wereEmptied}. Called once, before the node takes requests. */
-    public void noteStart(Instant now) {
-        if (wereEmptied()) {
+        if (hadNoFiles && !tracker.state().filled().isEmpty()) {
             LOG.warn(
                     "The data directory was empty at the start, although its tables had files. This node looks for backups that it needs");
-            tracker.emptied(now);
+            tracker.emptied(now, unfinished);
         }
-        look(List.of());
-        try {
-            tracker.save();
-            for (FilesAtStart directory : directories) {
-                directory.forget();
-            }
-        } catch (IOException e) {
-            LOG.debug("The next start looks again at what this one has found in the data directory", e);
+        if (isEmptyByHost || (hadNoFiles && areAllTables)) {
+            tracker.note(NewData.Fact.STARTED_EMPTY, true);
+        }
+    }
+
+    /**
+     * Lets the next start judge the tables afresh. Not called while the node waits for a restore: the directories then remember that they were
+     * empty, even if the state directory is new at each start.
+     */
+    public void endStart() {
+        if (isStarting) {
+            look(List.of());
         }
     }
 
@@ -64,13 +81,20 @@ public final class EmptiedDataDetector {
      */
     public void look(List<TableName> copied) {
         try {
+            if (isStarting) {
+                tracker.save();
+                for (FilesAtStart directory : directories) {
+                    directory.forget();
+                }
+                isStarting = false;
+            }
             Set<TableName> filled = new HashSet<>();
             for (FilesAtStart directory : directories) {
                 filled.addAll(directory.filled(reserved));
             }
             tracker.tablesSeen(filled, copied);
         } catch (IOException e) {
-            LOG.debug("The data directory cannot be listed now", e);
+            LOG.debug("It cannot be recorded now which tables have files", e);
         }
     }
 

@@ -1,52 +1,75 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
+import dev.outrigger.backup.store.Location;
 import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.json.JsonWriter;
+import dev.outrigger.log.Log;
+import dev.outrigger.text.IoCause;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** Stores the {@link LineageState} in the state directory. Used only by {@link LineageTracker}, under its lock. */
-final class LineageFile {
+/** Stores the {@link LineageState} in the state directory. After the start, only {@link LineageTracker} uses it, under its lock. */
+public final class LineageFile {
 
-    /** The file is hidden, so that no release mistakes it for data of the host if the state directory lies among the tables. */
-    private static final String NAME = ".lineage.json";
+    private static final Log LOG = Log.of("outrigger.backup");
 
-    private final Path path;
+    static final String NAME = ".lineage.json";
+    static final int FORMAT_VERSION = 2;
+
+    /** This file, and those that stay beside it until their migration. */
+    public static final List<String> NAMES =
+            List.of(NAME, LineageMigration.NEW_DATA, LineageMigration.TOOL_RESTORES, LineageMigration.WAIT);
+
+    private final Path directory;
+    private final boolean isMember;
+    private final LineageMigration migration;
+    private Optional<LineageState> ofNewDirectory = Optional.empty();
 
     /** What the file is known to contain. */
     private byte[] stored = {};
 
-    LineageFile(Path directory) {
-        this.path = directory.resolve(NAME);
+    /** @param isMember whether the node is a member of a cluster */
+    public LineageFile(Path directory, boolean isMember) {
+        this.directory = directory;
+        this.isMember = isMember;
+        this.migration = new LineageMigration(directory);
     }
 
-    Path path() {
-        return path;
-    }
-
-    /** Returns empty if there is no file. */
-    Optional<LineageState> read() throws IOException {
+    /** Begins the state of a new directory, whatever files are left in it. If it is full, a later change writes the file. */
+    public void begin(Instant now) {
+        LineageState state = LineageState.ofNewData(now);
+        ofNewDirectory =
+                Optional.of(isMember ? state.withNewMember(state.newData().map(NewData::asMember)) : state);
         try {
-            stored = Files.readAllBytes(path);
-        } catch (NoSuchFileException e) {
-            return Optional.empty();
+            DurableFile.createDirectories(directory);
+            write(ofNewDirectory.get());
+        } catch (IOException e) {
+            LOG.warn(
+                    "{} After a restart this node may not look for backups that it needs.",
+                    IoCause.of(e).explain("Cannot write " + directory.resolve(NAME)),
+                    e);
         }
-        return Optional.of(LineageState.decode(stored));
+    }
+
+    /** Reads what any release has stored. Changes no file, so it works on a full disk. */
+    LineageState read(Set<Location> locations, Instant now) {
+        return ofNewDirectory.orElseGet(() -> migration.read(locations, isMember, now));
     }
 
     /** Stores a state, unless that is done. */
     void write(LineageState state) throws IOException {
-        byte[] content = state.encode();
+        byte[] content = JsonWriter.object(json -> state.write(json.field("format_version", FORMAT_VERSION)));
         if (!Arrays.equals(content, stored)) {
-            DurableFile.commit(path, content);
+            DurableFile.commit(directory.resolve(NAME), content);
+            if (stored.length == 0) {
+                migration.removeOldFiles();
+            }
             stored = content;
         }
-    }
-
-    void delete() throws IOException {
-        Files.deleteIfExists(path);
     }
 }

@@ -2,13 +2,11 @@ package dev.outrigger.backup.internal.operation.replacement;
 
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
-import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
 import java.io.IOException;
-import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -16,29 +14,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a node remembers about its data and the backups of its writer. Immutable.
  *
- * @param lastOlder the time of the newest backup that the first scan with new data found. That backup predates the data, whatever the clocks say
- * @param wasEmptied whether the data is new because the data directory was empty, while the state directory had survived
+ * @param newData present from a start with a new state directory or an emptied data directory, until a complete restore or a dismissal
  * @param filled the tables in directories that had files when the node last looked, and were not dropped
  * @param recordedRestores the oldest first. No table is in two of them
  * @param newMember present while this member of a cluster does not know whether its shards have survived
  */
 record LineageState(
         Lineage lineage,
-        Instant lastOlder,
-        boolean wasEmptied,
+        Optional<NewData> newData,
         Set<TableName> filled,
         Map<Location, NoticeCause> noticeCauses,
         Map<Location, PendingAdoption> adoptions,
         List<RecordedRestore> recordedRestores,
-        Optional<NewMember> newMember) {
-
-    private static final int FORMAT_VERSION = 1;
+        Optional<NewMember> newMember,
+        ToolRestoreState tool) {
 
     LineageState {
         filled = Set.copyOf(filled);
@@ -47,59 +45,81 @@ record LineageState(
         recordedRestores = List.copyOf(recordedRestores);
     }
 
-    static LineageState of(Lineage lineage, boolean wasEmptied) {
+    static LineageState of(Lineage lineage) {
         return new LineageState(
-                lineage, Instant.EPOCH, wasEmptied, Set.of(), Map.of(), Map.of(), List.of(), Optional.empty());
+                lineage,
+                Optional.empty(),
+                Set.of(),
+                Map.of(),
+                Map.of(),
+                List.of(),
+                Optional.empty(),
+                ToolRestoreState.NONE);
+    }
+
+    static LineageState ofNewData(Instant now) {
+        Instant since = now.truncatedTo(ChronoUnit.MILLIS);
+        return of(Lineage.from(since))
+                .withNewData(Optional.of(new NewData(ReplacementState.of(since), Instant.EPOCH, Set.of())));
     }
 
     LineageState withLineage(Lineage next) {
-        return new LineageState(
-                next, lastOlder, wasEmptied, filled, noticeCauses, adoptions, recordedRestores, newMember);
+        return new LineageState(next, newData, filled, noticeCauses, adoptions, recordedRestores, newMember, tool);
     }
 
-    LineageState withLastOlder(Instant next) {
-        return new LineageState(
-                lineage, next, wasEmptied, filled, noticeCauses, adoptions, recordedRestores, newMember);
+    LineageState withNewData(Optional<NewData> next) {
+        return new LineageState(lineage, next, filled, noticeCauses, adoptions, recordedRestores, newMember, tool);
+    }
+
+    /** Changes what is known of new data, if there is any. */
+    LineageState withReplacement(UnaryOperator<ReplacementState> change) {
+        return withNewData(newData.map(data -> data.withState(change)));
     }
 
     LineageState withFilled(Set<TableName> next) {
-        return new LineageState(
-                lineage, lastOlder, wasEmptied, next, noticeCauses, adoptions, recordedRestores, newMember);
+        return new LineageState(lineage, newData, next, noticeCauses, adoptions, recordedRestores, newMember, tool);
     }
 
     LineageState withNoticeCause(NoticeCause cause) {
         Map<Location, NoticeCause> next = new LinkedHashMap<>(noticeCauses);
         next.put(cause.location(), cause);
-        return new LineageState(lineage, lastOlder, wasEmptied, filled, next, adoptions, recordedRestores, newMember);
+        return new LineageState(lineage, newData, filled, next, adoptions, recordedRestores, newMember, tool);
     }
 
     LineageState withoutNoticeCauses(Predicate<Location> ended) {
         Map<Location, NoticeCause> next = new LinkedHashMap<>(noticeCauses);
         next.keySet().removeIf(ended);
-        return new LineageState(lineage, lastOlder, wasEmptied, filled, next, adoptions, recordedRestores, newMember);
+        return new LineageState(lineage, newData, filled, next, adoptions, recordedRestores, newMember, tool);
     }
 
     LineageState withAdoptions(List<PendingAdoption> added) {
         Map<Location, PendingAdoption> next = new LinkedHashMap<>(adoptions);
         added.forEach(adoption -> next.put(adoption.location(), adoption));
-        return new LineageState(
-                lineage, lastOlder, wasEmptied, filled, noticeCauses, next, recordedRestores, newMember);
+        return new LineageState(lineage, newData, filled, noticeCauses, next, recordedRestores, newMember, tool);
     }
 
     LineageState withoutAdoptions(Predicate<PendingAdoption> ended) {
         Map<Location, PendingAdoption> next = new LinkedHashMap<>(adoptions);
         next.values().removeIf(ended);
-        return new LineageState(
-                lineage, lastOlder, wasEmptied, filled, noticeCauses, next, recordedRestores, newMember);
+        return new LineageState(lineage, newData, filled, noticeCauses, next, recordedRestores, newMember, tool);
     }
 
     LineageState withRestores(List<RecordedRestore> next) {
-        return new LineageState(lineage, lastOlder, wasEmptied, filled, noticeCauses, adoptions, next, newMember);
+        return new LineageState(lineage, newData, filled, noticeCauses, adoptions, next, newMember, tool);
     }
 
     LineageState withNewMember(Optional<NewMember> next) {
-        return new LineageState(
-                lineage, lastOlder, wasEmptied, filled, noticeCauses, adoptions, recordedRestores, next);
+        return new LineageState(lineage, newData, filled, noticeCauses, adoptions, recordedRestores, next, tool);
+    }
+
+    LineageState withTool(ToolRestoreState next) {
+        return new LineageState(lineage, newData, filled, noticeCauses, adoptions, recordedRestores, newMember, next);
+    }
+
+    /** Adds restores by the backup tool, the oldest first. They replace what the node has restored itself. */
+    LineageState withToolRestores(ToolRestoreState next, List<RecordedRestore> restores) {
+        LineageState learned = withTool(next).withLaterRestores(restores);
+        return restores.isEmpty() ? learned : learned.withReplacement(ReplacementState::withoutRestored);
     }
 
     /** Adds restores, the oldest first. Each takes its tables from the earlier ones. */
@@ -146,6 +166,11 @@ record LineageState(
                 && isAllThatIsNeeded(restoredTables(each -> each.status() != RecordedRestore.Status.OTHER));
     }
 
+    /** Returns the new data, unless the backup tool has brought the old data back. */
+    Optional<NewData> awaitingRestore() {
+        return newData.filter(any -> !isPresumedRestored());
+    }
+
     boolean isAllThatIsNeeded(Set<TableName> back) {
         return noticeCauses.values().stream()
                 .allMatch(seen -> back.containsAll(seen.needed().tables()));
@@ -168,46 +193,32 @@ record LineageState(
                 .toList();
     }
 
-    byte[] encode() {
-        return JsonWriter.object(json -> {
-            json.field("format_version", FORMAT_VERSION);
-            lineage.write(json);
-            json.field("last_older", lastOlder)
-                    .field("emptied", wasEmptied)
-                    .strings("filled", JsonSets.sorted(filled))
-                    .objects("notice_causes", List.copyOf(noticeCauses.values()), (fields, each) -> each.write(fields))
-                    .objects("adoptions", List.copyOf(adoptions.values()), (fields, each) -> each.write(fields))
-                    .objects("restores", recordedRestores, (fields, each) -> each.write(fields));
-            newMember.ifPresent(member -> json.object("new_member", member::write));
-        });
+    void write(JsonWriter json) {
+        lineage.write(json);
+        json.strings("filled", JsonSets.sorted(filled))
+                .objects("notice_causes", List.copyOf(noticeCauses.values()), (fields, each) -> each.write(fields))
+                .objects("adoptions", List.copyOf(adoptions.values()), (fields, each) -> each.write(fields))
+                .objects("restores", recordedRestores, (fields, each) -> each.write(fields));
+        newMember.ifPresent(member -> json.object("new_member", member::write));
+        newData.ifPresent(data -> json.object("new_data", data::write));
+        json.object("tool_restores", tool::write);
     }
 
-    /** @throws IOException if the document is malformed, or of a later version */
-    static LineageState decode(byte[] document) throws IOException {
-        try {
-            JsonObject json = JsonReader.object(document, Integer.MAX_VALUE);
-            if (json.longValue("format_version") != FORMAT_VERSION) {
-                throw new IOException("A later version has written the list of this node's backups");
-            }
-            Map<Location, NoticeCause> noticeCauses = new LinkedHashMap<>();
-            json.objects("notice_causes").stream()
-                    .map(NoticeCause::read)
-                    .forEach(each -> noticeCauses.put(each.location(), each));
-            Map<Location, PendingAdoption> adoptions = new LinkedHashMap<>();
-            json.objects("adoptions").stream()
-                    .map(PendingAdoption::read)
-                    .forEach(each -> adoptions.put(each.location(), each));
-            return new LineageState(
-                    Lineage.read(json),
-                    Instant.parse(json.string("last_older")),
-                    json.optionalBoolean("emptied").orElse(false),
-                    JsonSets.parse(json, "filled", TableName::new),
-                    noticeCauses,
-                    adoptions,
-                    json.objects("restores").stream().map(RecordedRestore::read).toList(),
-                    json.optionalObject("new_member").map(NewMember::read));
-        } catch (JsonFormatException | IllegalArgumentException | DateTimeException e) {
-            throw new IOException("The list of this node's backups is damaged", e);
-        }
+    /** Also throws a {@link RuntimeException} if a field is malformed. */
+    static LineageState read(JsonObject json) throws IOException {
+        Optional<JsonObject> newData = json.optionalObject("new_data");
+        return new LineageState(
+                Lineage.read(json),
+                newData.isPresent() ? Optional.of(NewData.read(newData.get())) : Optional.empty(),
+                JsonSets.parse(json, "filled", TableName::new),
+                byLocation(json.objects("notice_causes").stream().map(NoticeCause::read), NoticeCause::location),
+                byLocation(json.objects("adoptions").stream().map(PendingAdoption::read), PendingAdoption::location),
+                json.objects("restores").stream().map(RecordedRestore::read).toList(),
+                json.optionalObject("new_member").map(NewMember::read),
+                json.optionalObject("tool_restores").map(ToolRestoreState::read).orElse(ToolRestoreState.NONE));
+    }
+
+    private static <T> Map<Location, T> byLocation(Stream<T> values, Function<T, Location> location) {
+        return values.collect(Collectors.toMap(location, value -> value, (first, last) -> last, LinkedHashMap::new));
     }
 }

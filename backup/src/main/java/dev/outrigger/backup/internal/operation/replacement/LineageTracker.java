@@ -4,15 +4,14 @@ import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
+import dev.outrigger.backup.internal.operation.replacement.NewData.Fact;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.log.Log;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -39,16 +38,14 @@ import java.util.function.UnaryOperator;
  *                                             └───────► dismissed
  * </pre>
  *
- * <p>Only the transitions of this class change the {@link LineageFile} and the {@link ReplacementStateFile}. While the state directory is full, a
- * change of the first holds for this process, and {@link #save} fails. A change of the second fails at once. Safe for use by many threads; no query
- * blocks, and each returns an immutable value.
+ * <p>Only the transitions of this class change the {@link LineageFile}. While the state directory is full, a change holds for this process, and
+ * {@link #save} fails. Safe for use by many threads; no query blocks, and each returns an immutable value.
  */
 public final class LineageTracker implements BackupOwnership {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
     private final LineageFile lineageFile;
-    private final ReplacementStateFile replacementFile;
     private final List<Location> locations;
     private final InstantSource clock;
 
@@ -58,64 +55,20 @@ public final class LineageTracker implements BackupOwnership {
     /** Replaced only under the lock of this object. */
     private volatile LineageState state;
 
-    private LineageTracker(
-            LineageFile lineageFile,
-            ReplacementStateFile replacementFile,
-            Set<Location> locations,
-            InstantSource clock,
-            LineageState state) {
+    private LineageTracker(LineageFile lineageFile, Set<Location> locations, InstantSource clock, LineageState state) {
         this.lineageFile = lineageFile;
-        this.replacementFile = replacementFile;
         this.locations = List.copyOf(locations);
         this.unscanned.addAll(locations);
         this.clock = clock;
         this.state = state;
     }
 
-    /**
-     * Reads what earlier processes have stored, and forgets what concerns only locations that the node no longer has.
-     *
-     * @param isMember whether the node is a member of a cluster
-     */
-    public static LineageTracker open(
-            Path directory,
-            ReplacementStateFile replacementFile,
-            Set<Location> locations,
-            boolean isMember,
-            InstantSource clock) {
-        LineageFile lineageFile = new LineageFile(directory);
-        LineageState stored;
-        try {
-            if (replacementFile.isOfNewDirectory()) {
-                lineageFile.delete(); // Somebody may have removed only the records of the jobs.
-            }
-            stored = lineageFile.read().orElseGet(() -> firstState(replacementFile.state(), locations, isMember));
-        } catch (IOException e) {
-            LOG.warn(
-                    "{} cannot be read, so this node has forgotten which backups it has made. It keeps them all, and shows a"
-                            + " replacement notice. If no data is missing, dismiss the notice.",
-                    lineageFile.path(),
-                    e);
-            stored = LineageState.of(Lineage.from(clock.instant()), false);
-        }
-        LineageTracker tracker = new LineageTracker(lineageFile, replacementFile, locations, clock, stored);
+    /** Reads what earlier processes have stored, and forgets what concerns only locations that the node no longer has. */
+    public static LineageTracker open(LineageFile file, Set<Location> locations, InstantSource clock) {
+        LineageTracker tracker = new LineageTracker(file, locations, clock, file.read(locations, clock.instant()));
         tracker.change(now -> now.withoutNoticeCauses(location -> !locations.contains(location))
                 .withoutAdoptions(adoption -> !locations.contains(adoption.location())));
         return tracker;
-    }
-
-    /** After an upgrade, the node owns the backups that the earlier release treated as its own. */
-    private static LineageState firstState(
-            Optional<ReplacementState> replacement, Set<Location> locations, boolean isMember) {
-        Instant unstampedFrom = replacement
-                .filter(found -> !found.backedUp() || !found.clear().containsAll(locations))
-                .map(ReplacementState::since)
-                .orElse(Instant.EPOCH);
-        // Also if the first start has ended before it could store the lineage.
-        Optional<NewMember> newMember = replacement
-                .filter(found -> isMember && !found.backedUp() && found.held().isEmpty())
-                .map(found -> NewMember.of(found.since()));
-        return LineageState.of(Lineage.from(unstampedFrom), false).withNewMember(newMember);
     }
 
     LineageState state() {
@@ -124,18 +77,17 @@ public final class LineageTracker implements BackupOwnership {
 
     /** Returns empty unless the data is new. */
     Optional<ReplacementState> replacementState() {
-        return replacementFile.state();
+        return state.newData().map(NewData::state);
     }
 
     /** Returns empty unless the data is new. */
     Optional<NewData> newData() {
-        return replacementState().map(replacement -> new NewData(replacement, state.lastOlder()));
+        return state.newData();
     }
 
     /** Returns the state of new data, unless the backup tool has brought the old data back. */
     Optional<ReplacementState> awaitingRestore() {
-        // Read the lineage first, since the state of new data ends before the lineage forgets the restore.
-        return state.isPresumedRestored() ? Optional.empty() : replacementState();
+        return state.awaitingRestore().map(NewData::state);
     }
 
     @Override
@@ -183,10 +135,22 @@ public final class LineageTracker implements BackupOwnership {
                 : Doubt.OTHER_DATA;
     }
 
-    /** Forgets all backups, since the data that has made them is gone. */
-    synchronized void emptied(Instant time) {
-        replacementFile.begin(time);
-        change(now -> LineageState.of(Lineage.from(time.truncatedTo(ChronoUnit.MILLIS)), true));
+    /**
+     * Forgets all backups, since the data that has made them is gone.
+     *
+     * @param unfinished the jobs that must not continue, since their work so far is gone too
+     */
+    void emptied(Instant time, Set<String> unfinished) {
+        LineageState anew = LineageState.ofNewData(time);
+        change(now -> anew.withNewData(anew.newData().map(data -> data.with(Fact.EMPTIED, true)))
+                .withTool(now.tool().withSuperseded(unfinished)));
+    }
+
+    /** Notes a fact of new data. */
+    void note(Fact fact, boolean holds) {
+        if (newData().filter(data -> data.has(fact) != holds).isPresent()) {
+            changeNewData(data -> data.with(fact, holds));
+        }
     }
 
     /**
@@ -209,24 +173,26 @@ public final class LineageTracker implements BackupOwnership {
     /** Remembers the backups that the first scan of a location finds as older than the new data. */
     void scanBegun(Location location, List<BackupEntry> backups) {
         if (newData().filter(found -> found.awaitsFirstScan(location)).isPresent()) {
-            change(now -> now.withLastOlder(backups.stream()
+            changeNewData(data -> data.withLastOlder(backups.stream()
                     .map(BackupEntry::time)
-                    .reduce(now.lastOlder(), BinaryOperator.maxBy(Comparator.naturalOrder()))));
+                    .reduce(data.lastOlder(), BinaryOperator.maxBy(Comparator.naturalOrder()))));
         }
     }
 
     /** Notes that the foreign backups of a location have their hold, if there are any. */
-    void scanEnded(Location location, List<BackupEntry> backups) throws IOException {
+    void scanEnded(Location location, List<BackupEntry> backups) {
         unscanned.remove(location);
-        replacementFile.update(replacement -> replacement.withHeld(location));
-        changeLineage(lineage -> lineage.withSeen(backups, clock.instant()));
+        change(now -> now.withReplacement(replacement -> replacement.withHeld(location))
+                .withLineage(now.lineage().withSeen(backups, clock.instant())));
     }
 
     /** Notes what the whole list of a location has shown, which also has the backups of other writers. */
-    void listed(Location location, boolean hasNoOlder) throws IOException {
-        boolean isClear = hasNoOlder && state.noticeCause(location).isEmpty();
-        replacementFile.update(replacement ->
-                replacement.withClear(location, isClear && replacement.held().contains(location)));
+    void listed(Location location, boolean hasNoOlder) {
+        change(now -> now.withReplacement(replacement -> replacement.withClear(
+                location,
+                hasNoOlder
+                        && now.noticeCause(location).isEmpty()
+                        && replacement.held().contains(location))));
     }
 
     /** Raises the notice for an older backup that the writer's index lacks, unless its location has a notice. */
@@ -236,9 +202,9 @@ public final class LineageTracker implements BackupOwnership {
         change(now -> now.noticeCause(location).isPresent() ? now : now.withNoticeCause(cause));
     }
 
-    void noticeRaised(NoticeCause cause) throws IOException {
-        change(now -> now.withNoticeCause(cause));
-        replacementFile.update(replacement -> replacement.withClear(cause.location(), false));
+    void noticeRaised(NoticeCause cause) {
+        change(now -> now.withNoticeCause(cause)
+                .withReplacement(replacement -> replacement.withClear(cause.location(), false)));
     }
 
     void holdPlaced(NoticeCause cause, long sequence) {
@@ -256,20 +222,21 @@ public final class LineageTracker implements BackupOwnership {
     }
 
     void backupBegun() throws IOException {
-        replacementFile.update(ReplacementState::withBackup);
+        change(now -> now.withReplacement(ReplacementState::withBackup));
         save();
     }
 
-    /** @throws IOException if the restores are not stored */
-    void restoredByTool(List<RecordedRestore> restores) throws IOException {
-        change(now -> now.withLaterRestores(restores));
-        save();
-        replacementFile.update(ReplacementState::withoutRestored);
+    void restoredByTool(ToolRestoreState learned, List<RecordedRestore> restores) {
+        change(now -> now.withToolRestores(learned, restores));
+    }
+
+    void changeTool(UnaryOperator<ToolRestoreState> change) {
+        change(now -> now.withTool(change.apply(now.tool())));
     }
 
     /** Lets the other members learn which tables this one has restored. */
-    void restoreAnnounced(ReplacementState.Restored restored) throws IOException {
-        replacementFile.update(replacement -> replacement.withRestored(restored));
+    void restoreAnnounced(ReplacementState.Restored restored) {
+        change(now -> now.withReplacement(replacement -> replacement.withRestored(restored)));
     }
 
     void restoreTimesChanged(UnaryOperator<RestoreTimes> change) {
@@ -288,9 +255,9 @@ public final class LineageTracker implements BackupOwnership {
     }
 
     /** Notes that the tool has used a location that the node does not know, or that is not mounted yet. */
-    void restoreNotFound(RecordedRestore restore) throws IOException {
+    void restoreNotFound(RecordedRestore restore) {
         if (state.isPresumedRestored()) {
-            replacementFile.end();
+            dataRestored();
         }
         restoresJudged(each ->
                 Optional.of(each.equals(restore) ? each.with(Optional.empty(), RecordedRestore.Status.OTHER) : each));
@@ -302,19 +269,19 @@ public final class LineageTracker implements BackupOwnership {
     }
 
     /** Notes that restores have replaced the new data, with that of the lost node or with other data. */
-    void dataRestored() throws IOException {
-        replacementFile.end();
+    void dataRestored() {
+        change(now -> now.withNewData(Optional.empty()));
     }
 
     /** Ends the notice. The next scan of each location adopts its backups up to a time. */
-    void dismissed(Instant until) throws IOException {
+    void dismissed(Instant until) {
         List<PendingAdoption> adoptions = locations.stream()
                 .map(location -> PendingAdoption.byDismissal(location, until))
                 .toList();
         change(now -> now.withAdoptions(adoptions)
                 .withRestores(List.of())
+                .withNewData(Optional.empty())
                 .withLineage(now.lineage().withOpenLosses(ShardLoss::dismissed)));
-        replacementFile.end();
     }
 
     /** Notes that the backups of a location have a table that the restore has not brought back. */
@@ -333,21 +300,23 @@ public final class LineageTracker implements BackupOwnership {
      *
      * @param ownSince since when this member took its data for new before it asked
      */
-    void membersAnswered(Instant ownSince, List<ReplacementState> others) throws IOException {
-        replacementFile.update(own -> others.stream().reduce(own, ReplacementState::merge));
-        replacementState()
-                .map(ReplacementState::since)
-                .filter(ownSince::isAfter)
-                .ifPresent(earlier ->
-                        change(now -> now.withLineage(now.lineage().merge(Lineage.from(earlier)))
-                                // A later time makes up for a clock that is behind.
-                                .withLastOlder(now.lastOlder().isBefore(ownSince) ? Instant.EPOCH : now.lastOlder())));
+    void membersAnswered(Instant ownSince, List<ReplacementState> others) {
+        change(before -> {
+            LineageState now = before.withReplacement(own -> others.stream().reduce(own, ReplacementState::merge));
+            return now.newData()
+                    .filter(data -> ownSince.isAfter(data.state().since()))
+                    // A later time makes up for a clock that is behind.
+                    .map(data -> data.lastOlder().isBefore(ownSince) ? data.withLastOlder(Instant.EPOCH) : data)
+                    .map(data -> now.withNewData(Optional.of(data))
+                            .withLineage(now.lineage()
+                                    .merge(Lineage.from(data.state().since()))))
+                    .orElse(now);
+        });
     }
 
     /** Takes over the lineage of a cluster whose data is not new. */
-    void joined(Lineage ofCluster) throws IOException {
-        merged(ofCluster);
-        replacementFile.end();
+    void joined(Lineage ofCluster) {
+        change(now -> now.withLineage(now.lineage().merge(ofCluster)).withNewData(Optional.empty()));
     }
 
     void merged(Lineage ofCluster) {
@@ -404,9 +373,13 @@ public final class LineageTracker implements BackupOwnership {
                 losses.stream().map(loss -> loss.withClosed(location)).toList()));
     }
 
-    /** Stores the lineage, unless that is done. */
+    /** Stores the state, unless that is done. */
     synchronized void save() throws IOException {
         lineageFile.write(state);
+    }
+
+    private void changeNewData(UnaryOperator<NewData> change) {
+        change(now -> now.withNewData(now.newData().map(change)));
     }
 
     private void changeLineage(UnaryOperator<Lineage> change) {
@@ -419,7 +392,7 @@ public final class LineageTracker implements BackupOwnership {
             save();
         } catch (IOException e) {
             // The check of the state directory tells operators.
-            LOG.debug("{} cannot be written now", lineageFile.path(), e);
+            LOG.debug("{} cannot be written now", LineageFile.NAME, e);
         }
     }
 }

@@ -38,6 +38,18 @@ record RecordedRestore(
         OTHER
     }
 
+    /** @param isWhole whether all tables of the backup have reached this node */
+    static RecordedRestore byTool(
+            BackupId backup, Instant backupTime, Set<TableName> tables, Instant time, boolean isWhole) {
+        return new RecordedRestore(
+                backup,
+                Optional.empty(),
+                Optional.of(backupTime),
+                tables,
+                time.isAfter(backupTime) ? time : backupTime,
+                isWhole ? Status.PRESUMED : Status.OTHER);
+    }
+
     boolean isPresumed() {
         return status == Status.PRESUMED;
     }

@@ -100,7 +100,9 @@ public record ReplacementNotice(
                         unreadable,
                         hasOwn ? Optional.of(own) : Optional.empty(),
                         doubt,
-                        tracker.state().wasEmptied(),
+                        tracker.newData()
+                                .filter(data -> data.has(NewData.Fact.EMPTIED))
+                                .isPresent(),
                         List.of(),
                         context.dismissRequest()));
     }

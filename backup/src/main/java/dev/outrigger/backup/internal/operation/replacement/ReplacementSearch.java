@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 
 /**
  * Looks for the backups that a replacement node may need, and keeps its notice up to date. A location is searched on a thread of its own, which ends
- * with the search, so one that hangs delays no other. Safe for use by many threads; only {@link #noticeBeforeBackup} and {@link #close} block.
+ * with the search, so one that hangs delays no other. Safe for use by many threads; only {@link #noticeBeforeBackup}, {@link #awaitFirstResults} and {@link #close} block.
  */
 public final class ReplacementSearch {
 
@@ -60,6 +60,9 @@ public final class ReplacementSearch {
     private final BackgroundCall<Long> sharing;
 
     private final AtomicReference<Optional<Subject>> logged = new AtomicReference<>(Optional.empty());
+
+    /** Written only under the lock of this object. */
+    private volatile Optional<Long> startedAt = Optional.empty();
 
     /** What a notice is about. It is logged again if that changes. */
     private record Subject(Doubt doubt, List<TableName> lostTables) {}
@@ -134,8 +137,7 @@ public final class ReplacementSearch {
      * @throws IOException if the location of the backup cannot be searched now
      */
     public Optional<ReplacementNotice> noticeBeforeBackup(Location target) throws IOException {
-        startIfDue();
-        BackgroundCall.join(calls(this::lacksResult), FIRST_SEARCH_TIMEOUT);
+        awaitFirstResults(FIRST_SEARCH_TIMEOUT);
         for (Search search : searches) {
             if (search.location.equals(target) && lacksResult(search)) {
                 try {
@@ -149,6 +151,16 @@ public final class ReplacementSearch {
         return notice();
     }
 
+    void awaitFirstResults(Duration timeout) {
+        startIfDue();
+        BackgroundCall.join(calls(this::lacksResult), timeout);
+    }
+
+    /** Tells whether the first search began at least this long ago. */
+    boolean hasRunFor(Duration time) {
+        return startedAt.filter(start -> now() - start >= time.toNanos()).isPresent();
+    }
+
     private List<BackgroundCall<Long>> calls(Predicate<Search> which) {
         return searches.stream().filter(which).map(search -> search.call).toList();
     }
@@ -159,6 +171,7 @@ public final class ReplacementSearch {
 
     /** Starts the searches that are due. */
     public synchronized void startIfDue() {
+        startedAt = startedAt.or(() -> Optional.of(now()));
         for (Search search : searches) {
             if (!search.call.isClosed()
                     && (search.hasNotice() || replacement.sharedLineage().isDue() || search.isListingDue())

@@ -256,19 +256,9 @@ public final class ReplacementService {
         }
     }
 
-    /** Takes over what the backup tool has restored. Called once, before the node takes requests. */
-    public void restoredByTool(ToolRestores restores) {
-        List<RecordedRestore> found = restores.recordedRestores();
-        if (found.isEmpty()) {
-            return;
-        }
-        recorder.record(); // The time of the tool would use up the protection while the node is stopped.
-        try {
-            tracker.restoredByTool(found);
-            restores.forgetRestores();
-        } catch (IOException e) {
-            LOG.debug("The next start records the restores of the backup tool again", e);
-        }
+    /** Called at the start that learns of a restore by the backup tool. The time of the tool would use up the protection while the node is stopped. */
+    public void restoredByTool() {
+        recorder.record();
     }
 
     /** Called whenever a restore may have put a table in place. From the first live table on, retention keeps the earlier backups for a while. */

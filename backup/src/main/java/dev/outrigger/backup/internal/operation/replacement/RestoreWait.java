@@ -2,89 +2,85 @@ package dev.outrigger.backup.internal.operation.replacement;
 
 import dev.outrigger.backup.internal.context.JobRestrictions;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
-import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.backup.internal.operation.replacement.NewData.Fact;
 import dev.outrigger.health.ReadinessGate;
-import dev.outrigger.json.JsonFormatException;
-import dev.outrigger.json.JsonObject;
-import dev.outrigger.json.JsonReader;
-import dev.outrigger.json.JsonWriter;
-import dev.outrigger.log.Log;
 import dev.outrigger.text.Sentences;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps a single node with new data unready and its backups paused, if {@code backup-wait-for-restore} is set.
+ * Keeps a single node with new data unready and its backups paused.
  *
  * <pre>
- *   searching ──► no backups of the own writer ──────────────────► ready
- *       └───────► some ──► restored, or the notice is dismissed ─► ready
+ *   searching ──► no backups of the own writer, or by default no answer in time ─► ready
+ *       └───────► some ──► restored, or the notice is dismissed ─────────────────► ready
  * </pre>
  *
- * <p>Each start begins by searching, so the wait needs no record. Its end is recorded: a node that shares its location never stops searching there,
- * and must not wait for the store at each start. Safe for use by many threads.
+ * <p>Safe for use by many threads.
  */
 public final class RestoreWait {
 
-    private static final Log LOG = Log.of("outrigger.backup");
+    /** By default, the longest that a location without an answer delays readiness. */
+    static final Duration MAX_DELAY = Duration.ofSeconds(30);
 
-    public static final String NAME = "restore-wait.json";
-    private static final int FORMAT_VERSION = 1;
-    private static final int MAX_BYTES = 4096;
+    /** The time is looked at only by a check, so the wait must be over one run earlier. */
+    private static final Duration PATIENCE = MAX_DELAY.minusSeconds(6);
+
+    /** How long the start waits for the search, so that a new node is usually ready when it has started. */
+    private static final Duration START_DELAY = Duration.ofSeconds(2);
+
+    /** Which new data waits: the values of {@code backup-wait-for-restore}, and its default. */
+    public enum Mode {
+        ALWAYS,
+        NEVER,
+        /** Only data that has started empty, and has never been ready. */
+        DEFAULT;
+
+        public static Mode of(boolean setting) {
+            return setting ? ALWAYS : NEVER;
+        }
+    }
 
     /** Created open, since a gate that has never been open fails {@code /startup}. */
     private final ReadinessGate gate = ReadinessGate.opened("backup-wait-for-restore");
 
-    private final Path file;
-    private final ReplacementService replacement;
+    private final Mode mode;
+    private final LineageTracker tracker;
     private final ReplacementSearch search;
     private final JobRestrictions restrictions;
-
-    /** Whether all locations were found to have no backups of the own writer. Guarded by this. */
-    private boolean searched;
 
     /** Why the gate is closed. Guarded by this. */
     private Optional<String> reason = Optional.empty();
 
-    private RestoreWait(
-            Path file, ReplacementService replacement, ReplacementSearch search, JobRestrictions restrictions) {
-        this.file = file;
-        this.replacement = replacement;
+    /** The wait begins with the first {@link #update}. */
+    public RestoreWait(
+            Mode mode, ReplacementService replacement, ReplacementSearch search, JobRestrictions restrictions) {
+        this.mode = mode;
+        this.tracker = replacement.tracker();
         this.search = search;
         this.restrictions = restrictions;
-        this.searched = replacement.state().filter(this::isRecorded).isPresent();
     }
 
-    /** Begins the wait, unless it has ended. */
-    public static RestoreWait open(
-            Path directory, ReplacementService replacement, ReplacementSearch search, JobRestrictions restrictions) {
-        RestoreWait wait = new RestoreWait(directory.resolve(NAME), replacement, search, restrictions);
-        wait.update();
-        return wait;
+    /** Returns empty if the gate is open and cannot close in this process. */
+    public Optional<ReadinessGate> gate() {
+        return mode == Mode.ALWAYS || !gate.isOpen() ? Optional.of(gate) : Optional.empty();
     }
 
-    private boolean isRecorded(ReplacementState state) {
-        try {
-            JsonObject json = JsonReader.object(Files.readAllBytes(file), MAX_BYTES);
-            return json.longValue("format_version") == FORMAT_VERSION
-                    && json.string("since").equals(state.since().toString());
-        } catch (IOException | JsonFormatException e) {
-            return false; // That costs one more search.
+    /** Called when the jobs are about to start. Blocks briefly. */
+    public void awaitSearch() {
+        if (mode == Mode.DEFAULT && !gate.isOpen()) {
+            search.awaitFirstResults(START_DELAY);
         }
     }
 
-    public ReadinessGate gate() {
-        return gate;
-    }
-
-    /** Called when the replacement notice or a search has changed. Returns whether the wait has begun or ended. */
+    /** Called when the replacement notice or a search has changed, or time has passed. Returns whether the wait has begun or ended. */
     public synchronized boolean update() {
         Optional<String> before = reason;
-        reason = replacement.tracker().awaitingRestore().flatMap(state -> whyWait(state.since()));
+        reason = tracker.state().awaitingRestore().filter(this::mayWait).flatMap(this::whyWait);
+        if (reason.isEmpty()) {
+            tracker.note(Fact.READY, true);
+        }
         restrictions.waitForRestore(reason.isPresent());
         if (!reason.equals(before)) {
             reason.ifPresentOrElse(gate::close, gate::open);
@@ -92,47 +88,34 @@ public final class RestoreWait {
         return reason.isPresent() != before.isPresent();
     }
 
-    private Optional<String> whyWait(Instant since) {
+    private boolean mayWait(NewData data) {
+        return switch (mode) {
+            case ALWAYS -> true;
+            case NEVER -> false;
+            case DEFAULT -> data.has(Fact.STARTED_EMPTY) && !data.has(Fact.READY);
+        };
+    }
+
+    private Optional<String> whyWait(NewData data) {
         // Read this before the notice, since a search publishes its notice before it reports its end.
         List<String> unsearched = search.unsearched();
         Optional<ReplacementNotice> notice = search.notice().filter(found -> found.doubt() == Doubt.NEW_DATA);
+        boolean isSearched = notice.isEmpty() && (data.has(Fact.SEARCHED) || unsearched.isEmpty());
+        tracker.note(Fact.SEARCHED, isSearched && mode == Mode.ALWAYS);
+        String wayOut = "To serve the present data without a decision, restart with backup-wait-for-restore=false";
         if (notice.isPresent()) {
-            record(false, since);
-            return Optional.of(Sentences.join(notice.get().cause(), notice.get().remedy()));
+            return Optional.of(Sentences.join(notice.get().cause(), notice.get().remedy(), wayOut));
         }
-        if (searched || unsearched.isEmpty()) {
-            record(true, since);
+        if (isSearched || (mode == Mode.DEFAULT && search.hasRunFor(PATIENCE))) {
             return Optional.empty();
         }
         return Optional.of(Sentences.join(
                 "This node has "
-                        + (replacement.tracker().state().wasEmptied()
-                                ? "started with an empty data directory"
-                                : "a new state directory")
+                        + (data.has(Fact.EMPTIED) ? "started with an empty data directory" : "a new state directory")
                         + ", and does not know yet whether it must restore a backup",
-                String.join(" ", unsearched)));
-    }
-
-    private void record(boolean isSearched, Instant since) {
-        if (searched == isSearched) {
-            return;
-        }
-        searched = isSearched;
-        try {
-            if (isSearched) {
-                DurableFile.write(
-                        file,
-                        JsonWriter.object(json ->
-                                json.field("format_version", FORMAT_VERSION).field("since", since.toString())));
-            } else {
-                Files.deleteIfExists(file);
-            }
-            DurableFile.forceDirectory(file.toAbsolutePath().resolveSibling(""));
-        } catch (IOException e) {
-            LOG.warn(
-                    "{} cannot be changed, so the next start may not know whether to wait for a restore. Check the state directory.",
-                    file,
-                    e);
-        }
+                String.join(" ", unsearched),
+                mode == Mode.DEFAULT
+                        ? "The node waits at most " + MAX_DELAY.toSeconds() + " seconds for an answer"
+                        : wayOut));
     }
 }

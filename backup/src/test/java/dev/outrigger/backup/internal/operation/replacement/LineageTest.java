@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
@@ -8,17 +7,25 @@ import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class LineageTest {
 
     private static final Instant START = Instant.parse("2026-11-21T00:00:00Z");
+
+    @TempDir
+    Path directory;
 
     private static LineageStamp stamp(int process, long number) {
         return new LineageStamp(Integer.toHexString(process), number, 0, true, Doubt.NONE, false, Optional.empty());
@@ -26,6 +33,27 @@ class LineageTest {
 
     private static Standing standing(Lineage lineage, int process, long number) {
         return lineage.standing(Optional.of(stamp(process, number)), START, false);
+    }
+
+    private LineageState migrate(String sample) throws IOException {
+        Files.writeString(directory.resolve(LineageFile.NAME), sample);
+        Files.writeString(directory.resolve("replacement.json"), "{\"format_version\":1,\"since\":\"" + START + "\"}");
+        LineageFile file = new LineageFile(directory, false);
+        LineageState state = file.read(Set.of(), START);
+        file.write(state);
+        return state;
+    }
+
+    /** Version 2 has the fields of version 1, of which two have moved into the new data. */
+    private void assertKeepsAllOf(String sample) {
+        Matcher old = Pattern.compile("\\{\"format_version\":1,(.*)(\"last_older\":[^,]*),\"emptied\":(\\w+),(.*)}")
+                .matcher(sample);
+        assertThat(old.matches()).isTrue();
+        assertThat(directory.resolve(LineageFile.NAME))
+                .content()
+                .startsWith("{\"format_version\":2," + old.group(1) + old.group(4) + ",\"new_data\":")
+                .contains(old.group(2) + ",\"facts\":[" + (old.group(3).equals("true") ? "\"EMPTIED\"," : "")
+                        + "\"READY\"]");
     }
 
     @Test
@@ -53,9 +81,9 @@ class LineageTest {
                 "restores":[{"backup_id":"b1","location":null,"backup_time":"2026-11-20T02:00:00Z","tables":["users"],\
                 "time":"2026-11-21T13:00:00.000Z","status":"presumed"}]}""";
 
-        LineageState state = LineageState.decode(sample.getBytes(UTF_8));
+        LineageState state = migrate(sample);
 
-        assertThat(state.encode()).asString(UTF_8).isEqualTo(sample);
+        assertKeepsAllOf(sample);
         assertThat(LongStream.rangeClosed(1, 4).mapToObj(number -> standing(state.lineage(), 10, number)))
                 .containsExactly(Standing.OWN, Standing.OWN, Standing.DISMISSED, Standing.FOREIGN);
     }
@@ -71,9 +99,9 @@ class LineageTest {
                 "new_member":{"since":"2026-11-21T12:59:00.000Z","older_members":["n1"],\
                 "last_backups":[{"location":"s3://bucket/a","sequence":7}],"has_written":true}}""";
 
-        LineageState state = LineageState.decode(sample.getBytes(UTF_8));
+        LineageState state = migrate(sample);
 
-        assertThat(state.encode()).asString(UTF_8).isEqualTo(sample);
+        assertKeepsAllOf(sample);
         assertThat(state.lineage().openLosses())
                 .flatExtracting(ShardLoss::missing)
                 .containsExactly(new TableName("orders"));
@@ -97,7 +125,7 @@ class LineageTest {
                 "restore_adoption":{"time":"2026-11-21T13:00:00.000Z","newest_backup":"2026-11-20T02:00:00.000Z"},\
                 "last_older":"2026-11-20T02:00:00.000Z","emptied":false,"filled":[],"notice_causes":[],"adoptions":[],"restores":[]}""";
 
-        LineageState state = LineageState.decode(sample.getBytes(UTF_8));
+        LineageState state = migrate(sample);
 
         assertThat(state.lineage().restoreTimes().times()).containsExactly(Instant.parse("2026-11-21T13:00:00Z"));
     }

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** What operators and their machines do to a node. */
 final class Actions {
@@ -51,6 +53,15 @@ final class Actions {
     void upgrade(Node node) throws Exception {
         world.log("upgrade from 0.5.0");
         world.stop(node);
+        Matcher newData = Pattern.compile("\"new_data\":\\{\"state\":(\\{.*}),\"last_older\".*\"facts\":\\[([^]]*)]")
+                .matcher(Files.readString(node.volume.state().resolve(".lineage.json")));
+        if (newData.find()) {
+            Files.writeString(node.volume.state().resolve("replacement.json"), newData.group(1));
+            if (newData.group(2).contains("SEARCHED")) {
+                // It has the version and the time, which are all that this file needs.
+                Files.writeString(node.volume.state().resolve("restore-wait.json"), newData.group(1));
+            }
+        }
         for (Path file : FileTree.list(node.volume.state())) {
             if (!Set.of("tasks", "plans", "parts", "replacement.json", "restore-wait.json")
                     .contains(file.getFileName().toString())) {

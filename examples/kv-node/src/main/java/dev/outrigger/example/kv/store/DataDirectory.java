@@ -79,6 +79,11 @@ public final class DataDirectory implements AutoCloseable {
         return new DiskSpace(disk.getUsableSpace(), disk.getTotalSpace());
     }
 
+    /** Tells whether a store was ever opened in this directory. */
+    public boolean hasDatabase() {
+        return !Files.notExists(database().resolve("CURRENT"));
+    }
+
     Path database() {
         return root.resolve("rocksdb");
     }
