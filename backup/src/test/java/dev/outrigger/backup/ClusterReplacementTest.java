@@ -14,6 +14,7 @@ import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.health.HealthStatus;
+import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
@@ -43,7 +44,8 @@ class ClusterReplacementTest {
     void makeABackupWithData() throws Exception {
         cluster = new TestCluster(
                 directory,
-                builder -> builder.policy(BackupPolicy.at(TEST_LOCATION).keepLast(1)));
+                builder -> builder.startedEmpty(true)
+                        .policy(BackupPolicy.at(TEST_LOCATION).keepLast(1)));
         backUp("n1", "real");
     }
 
@@ -99,6 +101,14 @@ class ClusterReplacementTest {
         String manifest = new String(cluster.sharedStore.read(name, 100_000).orElseThrow(), UTF_8);
         cluster.sharedStore.replace(
                 name, manifest.replaceFirst("\"stamp\":\\{[^}]*},", "").getBytes(UTF_8));
+    }
+
+    @Test
+    void aMemberNeverWaitsForARestore() throws Exception {
+        loseTheDisks("n1", "n2", "n3");
+        awaitAnswer("restore its backup real (", "n1", "n2", "n3");
+
+        assertThat(cluster.node("n1").sidecar.gates).isNotEmpty().allMatch(ReadinessGate::isOpen);
     }
 
     @Test

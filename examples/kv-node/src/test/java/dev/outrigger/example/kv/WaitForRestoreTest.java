@@ -25,7 +25,7 @@ class WaitForRestoreTest {
 
     @Test
     void aNodeWithAWriterNameIsUnreadyUntilItsDataIsBack() throws Exception {
-        Map<String, String> settings = Map.of(WAIT, "true", BackupWriter.SETTING, "kv-0", "backup-roots", root());
+        Map<String, String> settings = Map.of(BackupWriter.SETTING, "kv-0", "backup-roots", root());
         String request = "{\"backup_id\":\"b1\",\"location\":\"" + root() + "\"";
         try (Node node = node("lost", settings)) {
             RunningNode running = node.start();

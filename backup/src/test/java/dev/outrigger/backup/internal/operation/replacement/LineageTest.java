@@ -67,6 +67,26 @@ class LineageTest {
         assertThat(lineage.processes()).hasSize(1_001);
     }
 
+    /** The sample of format version 2. */
+    @Test
+    void aStoredDocumentOpensWhole() throws IOException {
+        String sample = """
+                {"format_version":2,"unstamped_from":"2026-11-21T12:00:00.000Z",\
+                "processes":[{"id":"a","made":2,"settled":1,"dismissed":3,"seen_on":"2026-11-21T00:00:00.000Z"}],\
+                "restore_times":{"times":["2026-11-21T13:00:00Z"],"forgotten_before":"1970-01-01T00:00:00.000Z"},\
+                "filled":["users"],"notice_causes":[],"adoptions":[],\
+                "restores":[{"backup_id":"b1","location":null,"backup_time":"2026-11-20T02:00:00Z","tables":["users"],\
+                "time":"2026-11-21T13:00:00.000Z","status":"presumed"}],\
+                "new_data":{"state":{"format_version":1,"since":"2026-11-21T12:00:00.000Z","backed_up":true,"held":["s3://bucket/a"],\
+                "clear":["s3://bucket/a"],"restored":{"location":"s3://bucket/a","backup_id":"b0","tables":["orders"]}},\
+                "last_older":"2026-11-20T02:00:00.000Z","facts":["EMPTIED","READY","SEARCHED","STARTED_EMPTY"]},\
+                "tool_restores":{"learned_at":"2026-11-21T13:00:00Z","known":["r1"],"superseded":["r0"],"encrypted":"b1 at s3://bucket/a"}}""";
+
+        migrate(sample);
+
+        assertThat(directory.resolve(LineageFile.NAME)).hasContent(sample);
+    }
+
     /** The sample of format version 1. */
     @Test
     void aStoredRecordOpensWhole() throws IOException {
