@@ -47,7 +47,7 @@ public enum BuiltInProblem {
             "gate:backup-wait-for-restore",
             "The node has started with empty tables or a new state directory. It has found older backups of its own, or has not searched all its locations yet.",
             "the message in `/ready`, which names the backup or the location.",
-            "Restore the backup. Dismiss the replacement notice only if no data is missing, because the retention rule may then delete that backup. If a location cannot be searched, check its settings and its store. With backup-wait-for-restore=false, the node serves its present data."),
+            "Restore the backup. Dismiss the replacement notice only if no data is missing, because the retention rule may then delete that backup. If a location cannot be searched, check its settings and its store. With backup-wait-for-restore=false, the node serves its tables as they are."),
 
     MAINTENANCE(
             "gate:maintenance",

@@ -48,7 +48,8 @@ class RecoveryDrillTest {
             drill.guide().run("rm -r lost");
 
             String sameWriter = "BACKUP_WRITER=" + writer;
-            try (NodeProcess notWaiting = start(drill, "replacement", SCHEDULE, sameWriter)) {
+            try (NodeProcess notWaiting =
+                    start(drill, "replacement", SCHEDULE, sameWriter, "BACKUP_WAIT_FOR_RESTORE=false")) {
                 await("empty backups above the real one")
                         .until(() -> ids(backups(notWaiting)).indexOf("tuesday") >= ScheduledNode.KEPT);
             }

@@ -102,7 +102,7 @@ public final class RestoreWait {
         Optional<ReplacementNotice> notice = search.notice().filter(found -> found.doubt() == Doubt.NEW_DATA);
         boolean isSearched = notice.isEmpty() && (data.has(Fact.SEARCHED) || unsearched.isEmpty());
         tracker.note(Fact.SEARCHED, isSearched && mode == Mode.ALWAYS);
-        String wayOut = "To serve the present data without a decision, restart with backup-wait-for-restore=false";
+        String wayOut = "To serve the tables as they are, restart with backup-wait-for-restore=false";
         if (notice.isPresent()) {
             return Optional.of(Sentences.join(notice.get().cause(), notice.get().remedy(), wayOut));
         }
