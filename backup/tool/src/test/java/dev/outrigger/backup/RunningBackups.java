@@ -16,6 +16,7 @@ import dev.outrigger.http.AsyncResponse;
 import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Response;
+import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.task.Task;
 import dev.outrigger.testing.ManualClock;
@@ -50,6 +51,18 @@ public final class RunningBackups {
 
     /** Sends a request to the admin API, and returns the id of the job that it has started, if any. */
     public Optional<String> send(Method method, String path, String body) {
+        CompleteResponse response = exchange(method, path, body, 500);
+        return response.body().length == 0
+                ? Optional.empty()
+                : JsonReader.object(response.body()).optionalString("job_id");
+    }
+
+    /** Sends a request that must succeed, and returns the answer. */
+    public JsonObject ask(Method method, String path, String body) {
+        return JsonReader.object(exchange(method, path, body, 300).body());
+    }
+
+    private CompleteResponse exchange(Method method, String path, String body, int statusLimit) {
         Response response = sidecar.send(TestRequest.of(method, "/api/v1" + path, body));
         while (response instanceof AsyncResponse later) {
             response = later.stage()
@@ -58,10 +71,8 @@ public final class RunningBackups {
                     .join();
         }
         CompleteResponse complete = (CompleteResponse) response;
-        assertThat(complete.status()).as(new String(complete.body(), UTF_8)).isLessThan(500);
-        return complete.body().length == 0
-                ? Optional.empty()
-                : JsonReader.object(complete.body()).optionalString("job_id");
+        assertThat(complete.status()).as(new String(complete.body(), UTF_8)).isLessThan(statusLimit);
+        return complete;
     }
 
     /** Runs all checks, and returns the messages of those that fail, by name. */

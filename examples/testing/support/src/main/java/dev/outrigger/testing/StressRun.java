@@ -38,7 +38,7 @@ public final class StressRun {
         SIMULATOR(Duration.ofMillis(200)),
         /**
          * Runs whole nodes and the backup tool, while an operator loses, reverts and clones volumes, unmounts
-         * locations, restores backups and lowers {@code keep} settings.
+         * locations, restores backups, empties tables, slips in settings and acknowledges findings.
          */
         OPERATOR(Duration.ofSeconds(5)),
         /** Kills nodes during startup, backups, restores and deletions. */

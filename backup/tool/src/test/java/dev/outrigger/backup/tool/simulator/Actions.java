@@ -5,7 +5,6 @@ import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.simulator.Choices;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.tool.Run;
-import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.http.Method;
 import dev.outrigger.task.Task;
@@ -74,6 +73,7 @@ final class Actions {
             Files.setLastModifiedTime(manifest, FileTime.from(backup.storedAt));
             backup.hasStamp = false;
         }
+        world.sites.forEach(site -> node.volume.lastBackups(site).doubt());
         world.start(World.WRITER, node.volume);
         rules.check();
     }
@@ -81,8 +81,30 @@ final class Actions {
     void write(Node node) throws IOException {
         for (Map.Entry<String, Table> table : node.volume.read().entrySet()) {
             Table before = table.getValue();
-            new Table(node.process, before.side(), before.rows() + world.nextNumber() + ",")
+            new Table(node.process, before.side(), before.rows() + world.nextNumber() + ",", before.bulk())
                     .write(node.volume.data().resolve(table.getKey()));
+        }
+        node.volume.setAside.noteLive(node.volume);
+    }
+
+    void resize(Node node, long bulk) throws IOException {
+        world.log("resize table " + world.largeTable + " of " + node + " to " + bulk);
+        Table before = node.volume.read().get(world.largeTable);
+        new Table(node.process, before.side(), before.rows(), bulk)
+                .write(node.volume.data().resolve(world.largeTable));
+        node.volume.setAside.noteLive(node.volume);
+    }
+
+    /** Makes up to three backups that count for retention. */
+    void backUpSeveralTimes(Node node) throws Exception {
+        for (int backups = 1 + choices.next(3); backups > 0 && !node.hasUnfinishedJobs(); backups--) {
+            write(node);
+            if (choices.oneIn(2)) {
+                night(node);
+            } else {
+                requestBackup(node, WITH_RULE);
+                rules.check();
+            }
         }
     }
 
@@ -135,7 +157,7 @@ final class Actions {
         node.running.send(Method.POST, "/backup?wait=0", request(site, id, fields));
     }
 
-    private static String request(Site site, String id, String fields) {
+    static String request(Site site, String id, String fields) {
         return "{\"backup_id\":\"" + id + "\",\"location\":\"" + site.url() + "\"" + fields + "}";
     }
 
@@ -329,27 +351,12 @@ final class Actions {
         }
     }
 
-    void lowerSetting(Node node) throws Exception {
-        restartWith(Given.LOWER, node);
-    }
-
-    void forgetSettings(Node node) throws Exception {
-        world.hadAccident = true;
-        restartWith(Given.NOTHING, node);
-    }
-
-    private void restartWith(Given given, Node node) throws Exception {
-        if (world.allowsSettings()) {
-            node.volume.given = given;
-            restart(node);
-        }
-    }
-
     /** A volume with open files cannot be unmounted. */
     void toggleMount(Node any) throws IOException {
         if (world.nodes.stream().noneMatch(node -> node.stall.isActive())) {
             Site site = choices.pick(world.sites);
             world.log((site.isMounted ? "unmount " : "mount ") + site);
+            world.hadUnmount = true;
             site.toggleMount();
         }
     }

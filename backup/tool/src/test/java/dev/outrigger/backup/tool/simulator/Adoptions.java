@@ -44,19 +44,12 @@ record Adoptions(World world) {
             return;
         }
         boolean isForeign = !volume.mayOwn.contains(backup);
-        List<Backup> foreign = visible().stream()
-                .filter(other -> !volume.mayOwn.contains(other))
-                .toList();
         reconsider(volume);
         if (isForeign
                 && backup.withoutNotice
                 && backup.hasStamp
                 && visible().stream().allMatch(other -> tables.containsAll(other.tables.keySet()))) {
             require(volume, visible());
-            volume.adopted.clear();
-            volume.adopted.addAll(foreign);
-            volume.adoptedAt = world.clock.instant();
-            volume.mayHaveAdoptedAt = volume.adoptedAt;
         }
     }
 
@@ -75,7 +68,6 @@ record Adoptions(World world) {
                         && mayAdopt(volume, source)) {
                     List<Backup> existed = world.backups.subList(0, volume.backupsAtRestore);
                     allow(volume, existed);
-                    volume.mayHaveAdoptedAt = world.clock.instant();
                     existed.forEach(volume.dismissed::remove);
                 }
             }

@@ -3,7 +3,9 @@ package dev.outrigger.backup.tool.simulator;
 import dev.outrigger.backup.spi.BackupPolicy;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -14,16 +16,47 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The values of {@code keep-last}, {@code keep-for} in days and {@code keep-daily}, and what {@code docs/reference/retention.md} says of
+ * The values of {@code keep-last}, {@code keep-for} in days and {@code keep-daily} with their time zone, and what {@code docs/reference/retention.md} says of
  * them for a nightly schedule. Zero stands for {@code none}.
  */
-record Keep(int last, int days, int daily) {
+record Keep(int last, int days, int daily, ZoneOffset zone) {
+
+    /** Its days begin between the nightly backup and the requests that follow it. */
+    static final ZoneOffset OTHER_ZONE = ZoneOffset.of("-02:15");
 
     private static final List<Function<Backup, Instant>> CLOCKS =
             List.of(backup -> backup.time, backup -> backup.storedAt);
 
+    Keep(int last, int days, int daily) {
+        this(last, days, daily, ZoneOffset.UTC);
+    }
+
+    Keep in(ZoneOffset other) {
+        return new Keep(last, days, daily, other);
+    }
+
+    /** Returns the local time of the nightly backup, which is the same moment in each zone. */
+    String nightlyTime() {
+        return LocalTime.of(2, 0).plusSeconds(zone.getTotalSeconds()).toString();
+    }
+
+    boolean keepsAll() {
+        return last == 0 && days == 0 && daily == 0;
+    }
+
+    /** Tells whether no value is lower than the other's, and the days are the same. */
+    boolean covers(Keep other) {
+        return keepsAll()
+                || (!other.keepsAll()
+                        && last >= other.last
+                        && days >= other.days
+                        && daily >= other.daily
+                        && zone.equals(other.zone));
+    }
+
     BackupPolicy addTo(BackupPolicy policy) {
-        BackupPolicy withLast = last > 0 ? policy.keepLast(last) : policy;
+        BackupPolicy zoned = zone.equals(ZoneOffset.UTC) ? policy : policy.timeZone(zone);
+        BackupPolicy withLast = last > 0 ? zoned.keepLast(last) : zoned;
         BackupPolicy withAge = days > 0 ? withLast.keepFor(Duration.ofDays(days)) : withLast;
         return daily > 0 ? withAge.keepDaily(daily) : withAge;
     }
@@ -39,7 +72,9 @@ record Keep(int last, int days, int daily) {
         return Map.of(
                 "backup-keep-last", last > 0 ? "" + last : "none",
                 "backup-keep-for", days > 0 ? days + "d" : "none",
-                "backup-keep-daily", daily > 0 ? "" + daily : "none");
+                "backup-keep-daily", daily > 0 ? "" + daily : "none",
+                "backup-time-zone", zone.getId(),
+                "backup-at", nightlyTime());
     }
 
     /** Returns the results of setting one value to 1, or to {@code none}. */
@@ -63,7 +98,7 @@ record Keep(int last, int days, int daily) {
         List<Backup> ofRule = newer.stream().filter(other -> other.hasRule).toList();
         return isRecent(backup, ofRule.size(), newer)
                 || CLOCKS.stream().anyMatch(clock -> {
-                    Set<Instant> later = days(ofRule, clock);
+                    Set<LocalDate> later = days(ofRule, clock);
                     return !backup.isPartial && later.size() < daily && !later.contains(day(backup, clock));
                 });
     }
@@ -77,7 +112,7 @@ record Keep(int last, int days, int daily) {
     boolean allows(Backup backup, List<Backup> newer, boolean isOldest) {
         return isRecent(backup, newer.size(), newer)
                 || CLOCKS.stream().anyMatch(clock -> {
-                    Set<Instant> later = days(newer, clock);
+                    Set<LocalDate> later = days(newer, clock);
                     boolean isReplaced = later.remove(day(backup, clock));
                     return isReplaced ? isOldest && later.size() + 1 < daily : later.size() < daily;
                 });
@@ -85,17 +120,17 @@ record Keep(int last, int days, int daily) {
 
     private boolean isRecent(Backup backup, int counted, List<Backup> newer) {
         Instant expiry = backup.storedAt.plus(Duration.ofDays(days));
-        return equals(new Keep(0, 0, 0))
+        return keepsAll()
                 || counted < Math.max(1, Math.max(last, days))
                 || (days > 0 && newer.stream().allMatch(other -> other.storedAt.isBefore(expiry)));
     }
 
-    private static Set<Instant> days(List<Backup> backups, Function<Backup, Instant> clock) {
+    private Set<LocalDate> days(List<Backup> backups, Function<Backup, Instant> clock) {
         return backups.stream().map(backup -> day(backup, clock)).collect(Collectors.toCollection(HashSet::new));
     }
 
-    private static Instant day(Backup backup, Function<Backup, Instant> clock) {
-        return clock.apply(backup).truncatedTo(ChronoUnit.DAYS);
+    private LocalDate day(Backup backup, Function<Backup, Instant> clock) {
+        return LocalDate.ofInstant(clock.apply(backup), zone);
     }
 
     @Override

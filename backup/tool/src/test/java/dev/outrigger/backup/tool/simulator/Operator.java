@@ -1,7 +1,6 @@
 package dev.outrigger.backup.tool.simulator;
 
 import dev.outrigger.backup.simulator.Choices;
-import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
 import java.util.List;
 
 /** Chooses the {@link Actions} of a history at random. */
@@ -23,8 +22,16 @@ final class Operator {
             Actions::askTool,
             Actions::dropTable,
             Actions::runReplica,
-            Actions::lowerSetting,
+            Scenarios::passDays,
             Actions::restoreWithTool);
+    private static final List<Step> SLIPS = List.of(
+            Slips::resizeTable,
+            Slips::resizeTable,
+            Slips::resizeTable,
+            Slips::changeRule,
+            Slips::changeRule,
+            Slips::restoreWrongBackup,
+            Slips::forgetSetting);
     private static final List<Step> ACCIDENTS = List.of(
             Actions::lose,
             Actions::lose,
@@ -38,9 +45,9 @@ final class Operator {
             Actions::stall,
             StuckRestore::play,
             StuckRestore::play,
-            Scenarios::startStaging,
-            Scenarios::startStaging,
-            Actions::forgetSettings);
+            Scenarios::startCopy,
+            Scenarios::startCopy,
+            Scenarios::loseLocation);
     private static final List<Step> WHILE_STALLED = List.of(
             Actions::release,
             Actions::restore,
@@ -60,13 +67,8 @@ final class Operator {
             Actions::lose,
             Actions::askTool);
 
-    private static final List<Step> AFTER_ADOPTION = List.of(
-            Actions::night,
-            Actions::backUp,
-            Actions::restart,
-            Scenarios::passAWeek,
-            Scenarios::passAWeek,
-            Actions::forgetSettings);
+    private static final List<Step> WHILE_FOUND =
+            List.of(Acknowledgement::sendAny, Acknowledgement::sendAny, Acknowledgement::sendAny, Scenarios::passDays);
 
     private final World world;
     private final Choices choices;
@@ -86,7 +88,8 @@ final class Operator {
     }
 
     void play() throws Exception {
-        boolean hasAccidents = !choices.oneIn(5);
+        boolean hasAccidents = !choices.oneIn(3);
+        boolean hasSlips = !choices.oneIn(4);
         begin(hasAccidents);
         for (int steps = 0; choices.beginStep(steps < STEPS); steps++) {
             Node node = choices.pick(world.nodes);
@@ -97,11 +100,13 @@ final class Operator {
                 choices.pick(WHILE_STALLED).take(actions, node);
             } else if (node.showsNotice() && !choices.oneIn(3)) {
                 choices.pick(WHILE_NOTICED).take(actions, node);
-            } else if (!node.volume.adopted.isEmpty() && node.given == Given.LOWER && choices.oneIn(2)) {
-                choices.pick(AFTER_ADOPTION).take(actions, node);
+            } else if (!node.findings.isEmpty() && choices.oneIn(4)) {
+                choices.pick(WHILE_FOUND).take(actions, node);
             } else if (hasAccidents && choices.oneIn(3)) {
                 world.hadAccident = true;
                 choices.pick(ACCIDENTS).take(actions, node);
+            } else if (hasSlips && choices.oneIn(3)) {
+                choices.pick(SLIPS).take(actions, node);
             } else {
                 choices.pick(DAILY).take(actions, node);
             }
@@ -112,6 +117,9 @@ final class Operator {
     private void begin(boolean hasAccidents) throws Exception {
         Node first = world.start(World.WRITER, world.newVolume());
         rules.check();
+        if (world.hasLargeTable) {
+            actions.resize(first, choices.oneIn(3) ? Table.HUGE : Table.LARGE);
+        }
         for (int nights = choices.next(4); nights > 0; nights--) {
             actions.write(first);
             actions.night(first);
@@ -120,7 +128,7 @@ final class Operator {
                 rules.check();
             }
         }
-        if (choices.oneIn(4)) {
+        if (!world.isSigned && choices.oneIn(3)) { // A signed manifest cannot be changed.
             if (hasAccidents && choices.oneIn(2)) {
                 world.hadAccident = true;
                 world.log("lose the disk");
@@ -137,7 +145,7 @@ final class Operator {
         actions.takeSnapshot(world.nodes.get(0));
         if (hasAccidents && choices.oneIn(4)) { // After other accidents, a restore seldom adopts backups for certain.
             world.hadAccident = true;
-            Scenarios.startStaging(actions, world.nodes.get(0));
+            Scenarios.startCopy(actions, world.nodes.get(0));
             rules.check();
         }
     }

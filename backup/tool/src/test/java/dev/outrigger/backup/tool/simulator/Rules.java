@@ -2,6 +2,7 @@ package dev.outrigger.backup.tool.simulator;
 
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.simulator.Violation;
+import dev.outrigger.backup.tool.simulator.World.WaitMode;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.task.Task;
@@ -38,10 +39,13 @@ record Rules(World world) {
                 checkNotice(node);
                 checkWait(node);
                 checkOverdue(node);
-                new RetentionRules(world).checkRecord(node);
+                new FindingRules(world).check(node);
+                if (node.volume.restores.isEmpty()) {
+                    node.volume.setAside.checkRemoved(world);
+                }
             }
             if (!world.hadAccident) {
-                require(node.failing.isEmpty(), "a check fails without an accident", node.failing);
+                new FindingRules(world).checkCalm(node);
             }
         }
     }
@@ -61,7 +65,9 @@ record Rules(World world) {
             node.mayHaveShownNotice |= !node.volume.owned.containsAll(before) || node.showsNotice();
             noteRestores(node);
             order.noteSides(node);
-            retention.noteSettings(node);
+            noteLocations(node);
+            new RestoreRules(world).note(node);
+            node.volume.setAside.check(world, node.volume);
         }
         List<Backup> changed = world.changedBackups();
         List<Backup> made = changed.stream().filter(backup -> backup.exists).toList();
@@ -72,18 +78,46 @@ record Rules(World world) {
         world.nodes.forEach(this::noteAttempts);
         world.nodes.forEach(node -> new Adoptions(world).reconsider(node.volume));
         made.forEach(this::checkMade);
+        made.forEach(backup -> new ShrinkRules(world).noteMade(maker(backup), backup, before));
         changed.stream().filter(backup -> !backup.exists).forEach(backup -> retention.checkDeleted(backup, before));
         for (Node node : world.nodes) {
+            noteRule(node, made);
+            node.isStarting = false;
             node.wasBackingUp = !node.unfinishedBackups().isEmpty();
             node.mayHaveShownNotice = node.showsNotice() || (node.mayHaveShownNotice && node.wasBackingUp);
         }
+        world.observedAt = world.clock.instant();
         for (Backup backup : made) {
             if (backup.writer.equals(World.WRITER)) {
                 checkNothingIsHoarded(maker(backup), backup.site);
             }
         }
-        world.observedAt = world.clock.instant();
         return !changed.isEmpty();
+    }
+
+    private void noteLocations(Node node) {
+        if (node.writer.equals(World.WRITER)) {
+            new StricterRuleRules(world).noteRunning(node);
+        }
+        for (Site site : world.sites) {
+            node.volume.lastBackups(site).noteRest();
+            if (node.isStarting) {
+                node.volume.lastBackups(site).noteLook();
+            }
+        }
+    }
+
+    /** A node applies its rule at its start, and after each backup of the rule. */
+    private void noteRule(Node node, List<Backup> made) {
+        for (Site site : world.sites) {
+            boolean hasMade = made.stream()
+                    .anyMatch(backup -> backup.site.equals(site)
+                            && backup.hasRule
+                            && maker(backup).equals(node));
+            if (node.writer.equals(World.WRITER) && (node.isStarting || hasMade)) {
+                new StricterRuleRules(world).noteApplied(node, site);
+            }
+        }
     }
 
     private void noteAttempts(Node node) {
@@ -102,10 +136,14 @@ record Rules(World world) {
             Backup backup =
                     job.state().isFinal() ? node.volume.restores.remove(job.id().value()) : null;
             if (backup != null && job.state() == TaskState.COMPLETED) {
-                Set<String> tables = job.result().object().orElseThrow().objects("tables").stream()
+                List<JsonObject> completed = job.result().object().orElseThrow().objects("tables").stream()
                         .filter(table -> table.string("status").equals("completed"))
-                        .map(table -> table.string("name"))
-                        .collect(Collectors.toSet());
+                        .toList();
+                for (JsonObject table : completed) {
+                    node.volume.setAside.checkResult(node.volume, table);
+                }
+                Set<String> tables =
+                        completed.stream().map(table -> table.string("name")).collect(Collectors.toSet());
                 world.log("  " + node + " has restored " + tables + " from " + backup);
                 restored(node.volume, backup, tables);
             }
@@ -148,6 +186,7 @@ record Rules(World world) {
                     .max()
                     .orElse(0);
         }
+        node.volume.lastBackups(backup.site).noteMade(backup);
         new OrderRules(world).checkContent(node, backup);
         new OrderRules(world).checkDate(backup);
     }
@@ -156,18 +195,17 @@ record Rules(World world) {
      * Checks that every protection ends. That may take further cleanups: a backup stays while it is being restored, and the holds of several
      * losses expire one after the other.
      */
-    private void checkNothingIsHoarded(Node node, Site site) throws Exception {
+    void checkNothingIsHoarded(Node node, Site site) throws Exception {
         RetentionRules retention = new RetentionRules(world);
         for (int i = 0; i < MAX_CLEANUPS && retention.findHoarded(node, site).isPresent(); i++) {
             world.log("  " + node + " cleans up " + site);
             node.running.send(Method.POST, "/gc", "{\"location\":\"" + site.url() + "\"}");
             observe();
         }
-        Optional<String> hoarded = retention.findHoarded(node, site);
-        require(
-                hoarded.isEmpty(),
-                world.hadAccident ? "a protection does not end" : "retention keeps too much without an accident",
-                hoarded.orElse(""));
+        Optional<Violation> hoarded = retention.findHoarded(node, site);
+        if (hoarded.isPresent()) {
+            throw hoarded.get();
+        }
     }
 
     private void checkNotice(Node node) {
@@ -195,9 +233,18 @@ record Rules(World world) {
             volume.pausedAt = world.clock.instant();
             require(!older.isEmpty(), "a node waits although it has its data", node);
             require(node.showsNotice(), "a node waits without a notice", node);
-        } else if (world.waitsForRestore && volume.needsRestore) {
+            require(
+                    world.waitMode == WaitMode.ALWAYS || (world.waitMode == WaitMode.DEFAULT && !node.wasReady),
+                    "a node is held back against its setting",
+                    node);
+            return;
+        }
+        boolean mustWait = world.waitMode == WaitMode.ALWAYS
+                || (world.waitMode == WaitMode.DEFAULT && node.hasStartedEmpty && !node.wasReady);
+        if (mustWait && volume.needsRestore) {
             require(older.stream().noneMatch(Backup::isVisible), "a node is ready without its data", node);
         }
+        node.wasReady = true;
     }
 
     private void checkOverdue(Node node) {

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.tool.simulator;
 
-import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +39,7 @@ final class Scenarios {
         }
     }
 
-    private static Node restore(Actions actions, Node node, Backup backup) throws Exception {
+    static Node restore(Actions actions, Node node, Backup backup) throws Exception {
         if (actions.choices.oneIn(2)) {
             actions.world.log("stop " + node + " for the tool");
             Volume volume = actions.end(node);
@@ -51,15 +50,19 @@ final class Scenarios {
         return node;
     }
 
-    /** Starts a copy that has a lower setting. If the original then ends, the copy was its replacement. */
-    static void startStaging(Actions actions, Node original) throws Exception {
+    /** Starts a copy, with the same settings as in a drill or with others. If the original then ends, the copy was its replacement. */
+    static void startCopy(Actions actions, Node original) throws Exception {
         World world = actions.world;
-        if (!world.allowsSettings() || world.nodes.size() > 1) {
+        if (world.nodes.size() > 1) {
             return;
         }
         world.log("start a staging system");
         Volume volume = world.newVolume();
-        volume.given = Given.LOWER;
+        volume.given = original.given;
+        if (actions.choices.oneIn(2)) {
+            volume.given = actions.choices.pick(world.keep.otherThan(original.given));
+            world.hadSlip = true;
+        }
         boolean byRoute = actions.choices.oneIn(2);
         if (!byRoute) {
             actions.runTool(volume, Optional.empty());
@@ -73,19 +76,43 @@ final class Scenarios {
             actions.rules.check();
         }
         if (actions.choices.oneIn(2)) {
+            for (int backups = 0; backups < 3; backups++) { // Before the next one of the original.
+                actions.requestBackup(copy, Actions.WITH_RULE);
+                actions.rules.check();
+            }
+        }
+        if (actions.choices.oneIn(2)) {
             world.log("remove " + original);
             world.stop(original);
             if (!actions.choices.oneIn(4)) {
-                passAWeek(actions, copy);
+                passDays(actions, copy);
             }
         }
     }
 
-    /** Lets so many days pass that an adoption is still recent, or no longer. Nightly backups would displace all that it has adopted. */
-    static void passAWeek(Actions actions, Node node) throws Exception {
+    /** Lets the location vanish while the node is down or running, and lets the node go on. */
+    static void loseLocation(Actions actions, Node node) throws Exception {
+        actions.toggleMount(node);
+        Node current = node;
+        if (actions.choices.oneIn(2)) {
+            actions.restart(node);
+            current = actions.world.lastStarted();
+        }
+        actions.rules.check();
+        if (actions.choices.oneIn(2)) {
+            actions.backUpSeveralTimes(current);
+        }
+        if (actions.choices.oneIn(2)) {
+            actions.toggleMount(current);
+        }
+    }
+
+    /** Lets so many days pass that a restore is still recent, or no longer. That is quicker than as many nights. */
+    static void passDays(Actions actions, Node node) throws Exception {
         World world = actions.world;
         if (world.nodes.size() == 1 && !node.hasUnfinishedJobs()) {
-            Duration down = Duration.ofDays(actions.choices.oneIn(2) ? 7 : 6).plusHours(2);
+            Duration down =
+                    Duration.ofDays(actions.choices.pick(List.of(7, 7, 6, 4))).plusHours(2);
             world.log("leave " + node + " down for " + down.toDays() + " days");
             Volume volume = actions.end(node);
             world.clock.advance(down);

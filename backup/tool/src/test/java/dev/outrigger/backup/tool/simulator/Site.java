@@ -34,6 +34,8 @@ final class Site {
     boolean isMounted = true;
 
     private final InstantSource clock;
+    private final LocationHistory ofVolume = new LocationHistory();
+    private final LocationHistory ofMountPoint = new LocationHistory();
 
     /** When each manifest was stored, on the volume and on the bare mount point. */
     private final Map<String, Instant> stored = new ConcurrentHashMap<>();
@@ -46,6 +48,14 @@ final class Site {
 
     String url() {
         return "file://" + directory;
+    }
+
+    LocationHistory history() {
+        return history(isMounted);
+    }
+
+    LocationHistory history(boolean onVolume) {
+        return onVolume ? ofVolume : ofMountPoint;
     }
 
     void toggleMount() throws IOException {

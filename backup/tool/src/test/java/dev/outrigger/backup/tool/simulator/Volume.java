@@ -1,6 +1,8 @@
 package dev.outrigger.backup.tool.simulator;
 
+import dev.outrigger.backup.tool.simulator.Finding.Reason;
 import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
+import dev.outrigger.backup.tool.simulator.RestoreRules.Restore;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
@@ -8,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -63,13 +66,18 @@ final class Volume {
     /** The backups of other data that existed when the data became new, or went back to a snapshot. */
     final Set<Backup> beforeLoss = new HashSet<>();
 
-    /** What the last restore that has certainly adopted backups has adopted, and when. */
-    final Set<Backup> adopted = new HashSet<>();
+    /** The restores that have replaced a table on it, and that its node must know of. */
+    final Set<Restore> pastRestores = new HashSet<>();
 
-    Instant adoptedAt = Instant.EPOCH;
+    /** Those of them that may still replace further tables. */
+    final Set<Restore> unfinishedRestores = new HashSet<>();
 
-    /** No restore has adopted a backup later than this. */
-    Instant mayHaveAdoptedAt = Instant.EPOCH;
+    /** The settings that have gone, and that nobody has acknowledged or set to {@code none}. */
+    final Set<Reason> unacknowledged = EnumSet.noneOf(Reason.class);
+
+    final SetAsideCopies setAside = new SetAsideCopies();
+
+    private final Map<Site, LastBackups> lastBackups = new HashMap<>();
 
     /** The settings of the next start. */
     Given given = Given.ORIGINAL;
@@ -91,6 +99,10 @@ final class Volume {
         return directory.resolve("state");
     }
 
+    LastBackups lastBackups(Site site) {
+        return lastBackups.computeIfAbsent(site, any -> new LastBackups());
+    }
+
     Map<String, Table> read() throws IOException {
         Map<String, Table> content = new TreeMap<>();
         for (String table : tables) {
@@ -101,11 +113,12 @@ final class Volume {
 
     /** Notes that the data or the state directory is gone. */
     void becomeNew(Instant now, List<Backup> existing) {
-        Stream.of(owned, mayOwn, begun, made, dismissed, madeSinceAdoption, adopted)
+        Stream.of(owned, mayOwn, begun, made, dismissed, madeSinceAdoption, pastRestores, unfinishedRestores)
                 .forEach(Set::clear);
         noteLoss(existing);
-        adoptedAt = Instant.EPOCH;
+        lastBackups.values().forEach(LastBackups::doubt);
         Stream.of(sources, restores, promised).forEach(Map::clear);
+        setAside.noteLoss(this);
         waitsForUntil = now;
         needsRestore = true;
     }
@@ -139,9 +152,11 @@ final class Volume {
         copy.needsRestore = needsRestore;
         copy.backupsAtRestore = backupsAtRestore;
         copy.beforeLoss.addAll(beforeLoss);
-        copy.adopted.addAll(adopted);
-        copy.adoptedAt = adoptedAt;
-        copy.mayHaveAdoptedAt = mayHaveAdoptedAt;
+        copy.pastRestores.addAll(pastRestores);
+        copy.unfinishedRestores.addAll(unfinishedRestores);
+        copy.unacknowledged.addAll(unacknowledged);
+        lastBackups.forEach((site, last) -> copy.lastBackups.put(site, last.copy()));
+        setAside.copyTo(copy.setAside);
         copy.given = given;
         copy.starts.addAll(starts);
         copy.pausedAt = pausedAt;

@@ -6,7 +6,10 @@ import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.tool.Run;
 import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
+import dev.outrigger.backup.tool.simulator.Node.Presence;
+import dev.outrigger.backup.tool.simulator.RestoreRules.Restore;
 import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.task.Task;
 import dev.outrigger.testing.ManualClock;
@@ -35,15 +38,29 @@ final class World {
     static final String WRITER = "node-1";
 
     /** The threads that a check starts, and that end by themselves. */
-    private static final Pattern BACKGROUND = Pattern.compile("outrigger-backup-(search|upkeep|location).*");
+    private static final Pattern BACKGROUND =
+            Pattern.compile("outrigger-(backup-(search|upkeep|location)|replaced-tables).*");
 
     final ManualClock clock = new ManualClock();
     final List<Site> sites = new ArrayList<>();
     final List<Node> nodes = new ArrayList<>();
     final List<Backup> backups = new ArrayList<>();
     final List<String> history = new ArrayList<>();
-    final boolean waitsForRestore;
+    final WaitMode waitMode;
     final KeepSettings keep;
+    final boolean isIncremental;
+    final boolean isSigned;
+
+    /** The table whose size changes, if {@link #hasLargeTable}. Some backups have only table {@code a}. */
+    final String largeTable;
+
+    final boolean hasLargeTable;
+
+    /** Whether the host has declared that this table drains by design. */
+    final boolean mayShrink;
+
+    /** The restores on all volumes, the oldest first. */
+    final List<Restore> restores = new ArrayList<>();
 
     /** When each backup was requested that had no restore to wait for, by its id. */
     final Map<String, Instant> requests = new HashMap<>();
@@ -54,6 +71,7 @@ final class World {
     /** When the nodes were last seen at rest. */
     Instant observedAt = Instant.EPOCH;
 
+    /** {@link Slips} do not count, since the rules say exactly what they may cause. */
     boolean hadAccident;
 
     /** Whether two nodes have ever run at once, or a node was reverted to a snapshot, which is a copy of its earlier self. */
@@ -65,22 +83,41 @@ final class World {
     /** Whether the restore of a node that starts now stalls. */
     boolean areRestoresStuck;
 
-    /** Whether a node has had the lower setting at a time at which it may record it. */
-    boolean mayHaveRecordedLower;
+    /** Whether a node has had other {@code keep} values than the first, or another time zone. */
+    boolean hadSlip;
+
+    boolean hadUnmount;
+
+    /** What a node that starts now is told of its schedule. */
+    Presence schedule = Presence.GIVEN;
+
+    /** The same for its signing key, if backups are signed. */
+    Presence signingKey = Presence.GIVEN;
 
     private final Path home;
-    private final boolean isIncremental;
     private int names;
+
+    /** Whether a node that has lost its data waits for a restore. */
+    enum WaitMode {
+        NEVER,
+        ALWAYS,
+        DEFAULT
+    }
 
     World(Path home, Choices choices) throws IOException {
         this.home = home;
-        waitsForRestore = choices.oneIn(2);
+        waitMode = choices.pick(List.of(WaitMode.NEVER, WaitMode.NEVER, WaitMode.ALWAYS, WaitMode.DEFAULT));
         isIncremental = choices.oneIn(4);
         for (String name : choices.oneIn(3) ? List.of("near", "far") : List.of("near")) {
             sites.add(new Site(home.resolve(name), clock));
         }
         keep = KeepSettings.choose(choices, allowsSettings());
-        log("at " + sites + ", " + keep + (isIncremental ? ", incremental" : "") + (waitsForRestore ? ", wait" : ""));
+        isSigned = choices.oneIn(3);
+        hasLargeTable = choices.next(3) > 0;
+        largeTable = choices.pick(List.of("a", "b"));
+        mayShrink = hasLargeTable && choices.oneIn(8);
+        log("at " + sites + ", " + keep + (isIncremental ? ", incremental" : "") + ", wait " + waitMode
+                + (isSigned ? ", signed" : "") + (mayShrink ? ", table " + largeTable + " may shrink" : ""));
     }
 
     /** A host with several policies refuses the settings of a policy. */
@@ -95,10 +132,20 @@ final class World {
                 .orElseThrow();
     }
 
-    BackupPolicy policy(Site site) {
-        BackupPolicy nightly = BackupPolicy.at(site.url()).backupAt("02:00", Duration.ZERO);
-        BackupPolicy kept = keep.ofHost().addTo(nightly);
-        return isIncremental ? kept.incremental(3) : kept;
+    BackupPolicy policy(Site site, Keep inCode) {
+        BackupPolicy policy = inCode.addTo(BackupPolicy.at(site.url()));
+        if (schedule == Presence.GIVEN) {
+            policy = policy.backupAt(inCode.nightlyTime(), Duration.ZERO);
+        }
+        if (mayShrink) {
+            policy = policy.mayShrink(largeTable);
+        }
+        return isIncremental ? policy.incremental(3) : policy;
+    }
+
+    /** A node learns only in its next cleanup what another node has done, or that it sees another volume. */
+    boolean mayShowOldFindings() {
+        return hadCopy || hadUnmount;
     }
 
     void log(String event) {
@@ -126,6 +173,13 @@ final class World {
                 .toList();
     }
 
+    /** Returns the visible backups of the writer at a location that are subject to retention. */
+    List<Backup> ofRule(Site site) {
+        return ofWriter().stream()
+                .filter(backup -> backup.isVisible() && backup.site.equals(site) && backup.hasRule)
+                .toList();
+    }
+
     List<Backup> visible() {
         return backups.stream().filter(Backup::isVisible).toList();
     }
@@ -141,8 +195,12 @@ final class World {
         clock.advance(Duration.ofSeconds(1));
         Node node = new Node(this, nextNumber(), writer, volume);
         nodes.add(node);
-        log("  starts as " + node + (node.given == Given.ORIGINAL ? "" : " with " + keep.settings(node.given)));
+        log("  starts as " + node + (node.given == Given.ORIGINAL ? "" : " with " + node.given + " " + node.keep));
         return node;
+    }
+
+    Node lastStarted() {
+        return nodes.get(nodes.size() - 1);
     }
 
     void stop(Node node) throws Exception {
@@ -161,6 +219,7 @@ final class World {
             for (int round = 0; round < 2; round++) {
                 awaitRest(node);
                 node.failing = node.running.failingChecks();
+                node.findings = Finding.in(node.running.ask(Method.GET, "/acknowledgements", ""), "findings");
             }
             awaitRest(node);
         }
