@@ -178,6 +178,7 @@ class CleanupRequestsTest {
     void aRestartAndTheFirstListReadEachTombstoneOnceAndInParallel() throws Exception {
         policy = BackupPolicy.at(TEST_LOCATION).keepLast(1).incremental(100);
         node.restart();
+        new Operator(node, TEST_LOCATION).acknowledge("stricter-rule");
         backUp(1);
         addTombstones(backUp(2), 320); // The tombstone of b1 is still in the index.
 

@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import static dev.outrigger.backup.Operator.AFTER_RESTORE;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static dev.outrigger.backup.TestNode.backupRequest;
 import static dev.outrigger.backup.TestNode.jobIdOf;
@@ -47,6 +48,7 @@ class ClusterInterimBackupsTest {
         restore("n3", "monday");
         assertThat(idsAfterTheRuleOf("n1")).contains("sunday", "monday", "tuesday");
 
+        cluster.clock.advance(AFTER_RESTORE);
         backUp("n1", "real-1");
         assertThat(idsAfterTheRuleOf("n2")).containsExactly("real-1", "empty-2", "empty-1", "tuesday", "monday");
 
@@ -67,6 +69,8 @@ class ClusterInterimBackupsTest {
         }
 
         cluster.clock.advance(Duration.ofDays(8));
+        assertThat(idsAfterTheRuleOf("n2")).hasSize(3);
+        cluster.node("n1").post("/acknowledgements", "{\"reasons\":[\"stricter-rule\"]}");
         assertThat(idsAfterTheRuleOf("n2")).containsExactly("tuesday");
     }
 

@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import static dev.outrigger.backup.Operator.AFTER_RESTORE;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static dev.outrigger.backup.TestNode.backupRequest;
 import static dev.outrigger.backup.TestNode.jobIdOf;
@@ -197,6 +198,7 @@ class ClusterReplacementTest {
         TestCluster.Node n2 = cluster.node("n2");
         n2.await(jobIdOf(n2.post("/restore", backupRequest("real", "\"restore_mode\":\"overwrite\""))), "completed");
         awaitAnswer("\"replacement\":null,\"state\":null", "n1", "n2", "n3");
+        cluster.clock.advance(AFTER_RESTORE);
         backUp("n1", "real-2");
         assertThat(idsAfterTheRuleOf("n1")).containsExactly("real-2");
     }

@@ -47,6 +47,7 @@ class EmptyBackupsDisplacedRealOnesTest {
         host.start(settings);
         backUpDaily("empty-1", "empty-2");
         host.operator.run("/restore", host.operator.restoreRequest("monday"));
+        host.advance(Operator.AFTER_RESTORE);
     }
 
     private void haveTheAccident(String... settings) throws Exception {

@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import static dev.outrigger.backup.Operator.AFTER_RESTORE;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -144,6 +145,7 @@ class ForeignBackupsTest {
         host.restart();
         assertThat(waits()).isFalse();
         host.backUp("next");
+        host.node.clock.advance(AFTER_RESTORE);
         assertThat(host.kept()).containsExactly("next");
     }
 
@@ -186,6 +188,7 @@ class ForeignBackupsTest {
         host.restore("later", "");
         host.backUp("next");
         assertThat(host.note()).isEmpty();
+        host.node.clock.advance(AFTER_RESTORE);
         assertThat(host.kept()).containsExactly("next");
     }
 
@@ -359,6 +362,7 @@ class ForeignBackupsTest {
         host.backUp("next");
 
         assertThat(host.note()).isEmpty();
+        host.node.clock.advance(AFTER_RESTORE);
         assertThat(host.kept()).containsExactly("next");
     }
 

@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import static dev.outrigger.backup.Operator.AFTER_RESTORE;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -109,12 +110,15 @@ class InterimBackupsTest {
         restoreAndLetTheHoldExpire();
         host.start(builder -> builder.policy(BackupPolicy.at(TEST_LOCATION).keepMonthly(1)));
 
+        host.node.clock.advance(AFTER_RESTORE);
+        host.operator.acknowledge("stricter-rule");
         assertThat(host.backups()).containsOnly("january");
     }
 
     @Test
     void emptyBackupsTakeNoPlaceOfAnOlderPeriodWhileTheRestoreIsAwaited() throws Exception {
         host.start(builder -> builder.policy(BackupPolicy.at(TEST_LOCATION).keepMonthly(2)));
+        host.operator.acknowledge("stricter-rule");
         backUp("empty-january", "2027-01-31");
         backUp("empty-february", "2027-02-28");
 

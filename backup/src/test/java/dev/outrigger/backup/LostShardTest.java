@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import static dev.outrigger.backup.Operator.AFTER_RESTORE;
 import static dev.outrigger.backup.TestCluster.TEST_LOCATION;
 import static dev.outrigger.backup.TestNode.backupRequest;
 import static dev.outrigger.backup.TestNode.jobIdOf;
@@ -200,6 +201,7 @@ class LostShardTest {
         assertThat(records("hold")).containsExactly("2~5");
         assertThat(keptBy("n1")).contains("monday");
 
+        cluster.clock.advance(AFTER_RESTORE);
         backUp("n2", "real-1", "real-2");
         assertThat(keptBy("n2")).containsExactly("real-2", "real-1");
         assertThat(records("interim")).containsExactly("2~5");

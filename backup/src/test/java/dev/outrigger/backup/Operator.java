@@ -29,6 +29,9 @@ record Operator(TestNode node, String location) {
     /** Large enough for a piece of its own, which later backups share. */
     static final String LARGE = largeText();
 
+    /** How long a restore keeps the backups from before it. */
+    static final Duration AFTER_RESTORE = Duration.ofDays(7);
+
     private static String largeText() {
         byte[] bytes = new byte[30_000];
         new Random(1).nextBytes(bytes);

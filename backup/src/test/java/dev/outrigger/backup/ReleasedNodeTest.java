@@ -67,6 +67,7 @@ class ReleasedNodeTest {
         try (ConfiguredNode host = load(NodeSampleWriter.CALENDAR, origin)) {
             host.start("keep-daily=3", "keep-last=none");
 
+            host.operator.acknowledge("stricter-rule");
             host.operator.run("/gc");
 
             assertThat(host.backups()).containsExactlyInAnyOrder("saturday", "sunday-2", "monday");

@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import static dev.outrigger.backup.Operator.AFTER_RESTORE;
 import static dev.outrigger.backup.ReplicaCluster.NO_NOTICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -89,11 +90,13 @@ class ReleasedReplicasTest {
         try (ReplicaCluster members = load("lost")) {
             members.start();
             members.awaitDecided("\"lost_tables\":[\"lower\"]");
+            members.cluster().clock.advance(AFTER_RESTORE);
             members.backUp("still-empty");
             assertThat(members.kept()).containsExactly("still-empty", "monday");
 
             members.restore("lower");
             members.awaitDecided(NO_NOTICE);
+            members.cluster().clock.advance(AFTER_RESTORE);
             members.backUp("next");
 
             assertThat(members.kept()).containsExactly("next");
@@ -105,6 +108,7 @@ class ReleasedReplicasTest {
     void aLossThatHasEndedRaisesNoNoticeAndKeepsNoBackup(String sample) throws Exception {
         try (ReplicaCluster members = load(sample)) {
             members.start();
+            members.cluster().clock.advance(AFTER_RESTORE);
             members.backUp("next");
 
             members.awaitDecided(NO_NOTICE);

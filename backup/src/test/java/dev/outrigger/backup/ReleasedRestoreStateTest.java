@@ -102,11 +102,12 @@ class ReleasedRestoreStateTest {
     }
 
     @Test
-    void aLowerSettingSparesOnlyTheAdoptedBackupsAndOnlyForSevenDays() throws Exception {
+    void aRestoreKeepsOnlyTheEarlierBackupsAndOnlyForSevenDays() throws Exception {
         try (ReplaceableNode host = load("adopted")) {
             RestoreStateSampleWriter.keepLessThanTheOriginal(host);
             host.node.clock.advance(Duration.ofDays(7).minusMinutes(2));
             host.start();
+            new Operator(host.node, TestNode.TEST_LOCATION).acknowledge("stricter-rule");
             host.backUp("first");
             host.backUp("second");
             assertThat(host.kept()).containsExactly("second", "tuesday", "monday");

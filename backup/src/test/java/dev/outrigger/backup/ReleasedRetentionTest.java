@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import static dev.outrigger.backup.Operator.AFTER_RESTORE;
 import static dev.outrigger.backup.RetentionSampleWriter.KEEP_ONE;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static dev.outrigger.backup.TestNode.json;
@@ -95,6 +96,7 @@ class ReleasedRetentionTest {
     @Test
     void anInterimBackupDoesNotDisplaceTheRealBackupOfItsMonth() throws Exception {
         try (ConfiguredNode host = load("interim")) {
+            host.node.clock.advance(AFTER_RESTORE);
             RetentionSampleWriter.startMonthly(host);
             host.operator.run("/gc");
             assertThat(host.backups()).containsOnly("november", "december", "empty", "january");
@@ -173,6 +175,7 @@ class ReleasedRetentionTest {
 
             host.operator.backUp("wednesday");
             host.operator.verify("wednesday");
+            host.node.clock.advance(AFTER_RESTORE);
             host.operator.run("/gc");
             assertThat(host.backups()).containsOnly("wednesday");
             assertThat(RetentionSampleWriter.pieceNames(host)).anyMatch(name -> name.contains("~monday~"));

@@ -51,6 +51,7 @@ class ReleasedSharedStateTest {
         try (TestCluster.Node member = load("lineage", StateSampleWriter.DAILY.keepLast(1))) {
             member.start();
 
+            member.post("/acknowledgements", "{\"reasons\":[\"stricter-rule\"]}");
             member.await(TestNode.jobIdOf(member.post("/gc", "{\"location\":\"" + TEST_LOCATION + "\"}")), "completed");
 
             assertThat(TestNode.json(member.get("/backups?location=" + TEST_LOCATION))

@@ -60,7 +60,8 @@ class RepeatedListingTest {
         node.store().setHook(new MemoryStore.Hook() {
             @Override
             public void before(MemoryStore.Operation operation, String name) {
-                if (operation == MemoryStore.Operation.READ) {
+                // Each list reads the one small record of the retention rule.
+                if (operation == MemoryStore.Operation.READ && !name.contains("~keep~")) {
                     reads.add(name);
                 }
             }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import static dev.outrigger.backup.Operator.AFTER_RESTORE;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static dev.outrigger.backup.TestNode.awaitResponse;
 import static dev.outrigger.backup.TestNode.backupRequest;
@@ -164,6 +165,7 @@ class ReplacementTest {
         assertThat(orders()).isNotEmpty().isEqualTo(data);
         assertThat(note()).isEmpty();
         assertThat(node.restart().get("/replacement")).isEqualTo("200 {\"replacement\":null,\"state\":null}");
+        node.clock.advance(AFTER_RESTORE);
         backUp("real-2");
         assertThat(ids()).containsExactly("real-2");
     }
@@ -179,6 +181,7 @@ class ReplacementTest {
         backUp("empty-2", "empty-3");
         assertThat(ids()).containsExactly("empty-3", "empty", "real");
         restore("real", "");
+        node.clock.advance(AFTER_RESTORE);
         backUp("real-2");
         assertThat(ids()).containsExactly("real-2");
         assertThat(node.store().list("node-1~hold~", "", 10)).isEmpty();
@@ -240,6 +243,7 @@ class ReplacementTest {
         assertThat(ids()).containsExactly("new-2", "other", "real");
 
         restore("real", "");
+        node.clock.advance(AFTER_RESTORE);
         backUp("new-3");
         assertThat(ids()).containsExactly("new-3", "other");
     }
@@ -283,6 +287,7 @@ class ReplacementTest {
         loseTheDisk();
         backUp("empty");
         restore("real-2", "");
+        node.clock.advance(AFTER_RESTORE);
         backUp("real-3");
         assertThat(ids()).containsExactly("real-3", "by-hand");
     }
@@ -298,6 +303,7 @@ class ReplacementTest {
         assertThat(note()).contains(") or empty-1 (");
 
         restore("empty-1", "");
+        node.clock.advance(AFTER_RESTORE);
         backUp("empty-4");
         assertThat(ids()).containsExactly("empty-4", "empty-1", "real");
     }

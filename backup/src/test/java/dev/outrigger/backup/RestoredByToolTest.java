@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import static dev.outrigger.backup.Operator.AFTER_RESTORE;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static dev.outrigger.backup.TestNode.awaitResponse;
 import static dev.outrigger.backup.TestNode.json;
@@ -97,6 +98,7 @@ class RestoredByToolTest {
         host.restoreWithTool("real");
         host.start();
         host.backUp("next"); // Before any search has run.
+        node.clock.advance(AFTER_RESTORE);
         assertThat(host.kept()).containsExactly("next");
         assertThat(host.holds(TEST_LOCATION)).isEmpty();
         awaitSettled();
@@ -149,6 +151,7 @@ class RestoredByToolTest {
         host.start();
         host.backUp("next");
         host.restart();
+        node.clock.advance(AFTER_RESTORE);
         assertThat(host.kept()).containsExactly("next");
         assertThat(host.note()).isEmpty();
     }

@@ -83,6 +83,7 @@ class SettingsInEffectTest {
         backup-keep-weekly=4
         backup-keep-monthly=12
         backup-keep-yearly=2
+        backup-may-shrink=queue, cache
         backup-incremental=5
         backup-paused=true
         backup-wait-for-restore=true

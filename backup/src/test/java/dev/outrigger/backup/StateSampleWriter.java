@@ -192,6 +192,7 @@ final class StateSampleWriter {
         }
         host.policy = SERIES.keepLast(1);
         host.restart();
+        new Operator(host.node, TEST_LOCATION).acknowledge("stricter-rule");
         assertThat(host.kept()).containsExactly("b" + LONG_SERIES);
         host.close();
     }

@@ -221,7 +221,7 @@ class UnusedSettingsTest {
     }
 
     private void makeTwoBackups() throws Exception {
-        host.start(builder -> builder.policy(KEEP_ONE.keepLast(2)));
+        host.start(builder -> builder.policy(KEEP_ONE).settings(settings("paused=true")));
         host.operator.backUp("b1", "b2");
     }
 

@@ -27,8 +27,8 @@ class AccidentsTest {
     @Test
     void theClusterKeepsItsBackupsAndNamesEachAccident(@TempDir Path directory) throws IOException {
         Path root = Files.createDirectory(directory.resolve("accidents"));
-        try (ClusterProcesses started =
-                ClusterProcesses.ofThree(directory, "--backup-root=" + root, "--backup-minutes=1d", "--backup-keep=2")) {
+        try (ClusterProcesses started = ClusterProcesses.ofThree(
+                directory, "--backup-root=" + root, "--backup-minutes=1d", "--backup-keep=2")) {
             cluster = started;
             client = new BackupClient(cluster, root.toString());
             for (int key = 0; key < 64; key++) {
