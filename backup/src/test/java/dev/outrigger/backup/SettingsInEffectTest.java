@@ -129,6 +129,7 @@ class SettingsInEffectTest {
                         .keepWeekly(4)
                         .keepMonthly(12)
                         .keepYearly(2)
+                        .mayShrink("cache", "queue")
                         .incremental(5))
                 .settings(ConfiguredNode.settings("paused=true", "bytes-per-second=50000kB"));
     }
