@@ -3,20 +3,25 @@ package dev.outrigger.backup.directory;
 import static dev.outrigger.backup.directory.TestHost.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
+import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.host.ReplacedTables;
 import dev.outrigger.backup.internal.host.TableLayout;
+import dev.outrigger.backup.internal.node.ReplacedTableUpkeep;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.health.HealthResult;
 import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.ManualClock;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +29,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -205,6 +212,51 @@ class ReplacedTableCopiesTest {
         tables.abort(new RestoreId("r1"), ORDERS);
 
         assertThat(kept()).containsExactly(0);
+    }
+
+    @Test
+    void aFullDiskGetsTheRoomOfTheReplacedTableBack() throws Exception {
+        create("data");
+        RestoreId restore = commit(ORDERS, 1);
+        listener = step -> throwUnchecked(new FileSystemException("set-aside", null, "No space left on device"));
+        LogCapture log = LogCapture.of("outrigger.backup", Level.WARN);
+        try (log) {
+            tables.drop(restore, ORDERS);
+        }
+
+        assertThat(log.events()).singleElement().asString().contains("removed at once, because the volume is full");
+        assertThat(kept()).isEmpty();
+        assertThat(host.leftovers()).isEmpty();
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <T extends Exception> void throwUnchecked(Exception failure) throws T {
+        throw (T) failure;
+    }
+
+    @Test
+    void aSlowDeletionHoldsUpNoCheckAndEndsWithTheNode() throws Exception {
+        create("data");
+        restore(1);
+        clock.advance(Duration.ofDays(7));
+        AtomicReference<Thread> deleting = new AtomicReference<>();
+        listener = step -> {
+            while (step.equals("delete a") && !Thread.currentThread().isInterrupted()) {
+                deleting.set(Thread.currentThread());
+                LockSupport.park();
+            }
+        };
+        try (ReplacedTableUpkeep upkeep = new ReplacedTableUpkeep(SetAsideTables.of(tables, clock))) {
+            assertThat(upkeep.before(HealthResult::healthy).check()).isEqualTo(HealthResult.healthy());
+            await().until(() -> deleting.get() != null);
+            assertThat(upkeep.findings()).isEmpty();
+        }
+
+        assertThat(deleting.get().isAlive()).isFalse();
+        assertThat(onDisk()).hasSize(1);
+        listener = step -> {};
+        replaced.free();
+        assertThat(onDisk()).isEmpty();
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.node;
 
 import dev.outrigger.backup.internal.context.Acknowledgement;
 import dev.outrigger.backup.internal.context.AcknowledgementReason;
+import dev.outrigger.backup.internal.context.BackgroundCall;
 import dev.outrigger.backup.internal.context.Finding;
 import dev.outrigger.backup.internal.context.FindingSource;
 import dev.outrigger.backup.internal.context.ReadableUnits;
@@ -10,7 +11,6 @@ import dev.outrigger.backup.internal.host.ReplacedTables;
 import dev.outrigger.backup.internal.host.ReplacedTables.Copy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;
-import dev.outrigger.concurrent.Waits;
 import dev.outrigger.health.HealthCheck;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,10 +33,7 @@ public final class ReplacedTableUpkeep implements FindingSource, AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
     private final SetAsideTables tables;
-
-    // Guarded by this.
-    private Optional<Thread> deletion = Optional.empty();
-    private boolean isClosed;
+    private final BackgroundCall<Boolean> deletion = new BackgroundCall<>("outrigger-replaced-tables", true);
 
     public ReplacedTableUpkeep(SetAsideTables tables) {
         this.tables = tables;
@@ -51,24 +48,19 @@ public final class ReplacedTableUpkeep implements FindingSource, AutoCloseable {
     }
 
     private void run() {
-        Waits.join(start().stream().toList(), WAIT);
-    }
-
-    /** Returns the thread that this call has started. */
-    private synchronized Optional<Thread> start() {
-        if (isClosed) {
-            return Optional.empty();
+        if (deletion.isClosed()) {
+            return;
         }
         List<ReplacedTables> due =
                 tables.directories().stream().filter(ReplacedTables::expire).toList();
-        if (due.isEmpty() || deletion.filter(Thread::isAlive).isPresent()) {
-            return Optional.empty();
+        if (!due.isEmpty() && deletion.tryStart(() -> free(due))) {
+            BackgroundCall.join(List.of(deletion), WAIT);
         }
-        Thread thread = new Thread(() -> due.forEach(ReplacedTables::free), "outrigger-replaced-tables");
-        thread.setDaemon(true);
-        thread.start();
-        deletion = Optional.of(thread);
-        return deletion;
+    }
+
+    private static boolean free(List<ReplacedTables> directories) {
+        directories.forEach(ReplacedTables::free);
+        return true;
     }
 
     @Override
@@ -126,12 +118,7 @@ public final class ReplacedTableUpkeep implements FindingSource, AutoCloseable {
     /** Ends a running deletion. The next start finishes it. */
     @Override
     public void close() {
-        List<Thread> running;
-        synchronized (this) {
-            isClosed = true;
-            running = deletion.stream().toList();
-        }
-        running.forEach(Thread::interrupt);
-        Waits.join(running, STOP_TIMEOUT);
+        deletion.cancel();
+        BackgroundCall.join(List.of(deletion), STOP_TIMEOUT);
     }
 }
