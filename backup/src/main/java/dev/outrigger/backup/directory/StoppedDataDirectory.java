@@ -1,5 +1,7 @@
 package dev.outrigger.backup.directory;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import dev.outrigger.backup.internal.host.StoppedTables;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.RestoreId;
@@ -7,6 +9,7 @@ import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Gives the backup tool access to the data directory of a stopped node, with the node's own layout rules. Used by one thread. */
 final class StoppedDataDirectory implements StoppedTables {
@@ -76,6 +80,22 @@ final class StoppedDataDirectory implements StoppedTables {
         }
         interrupted().forEach(staged -> tables.add(staged.table()));
         return List.copyOf(tables);
+    }
+
+    @Override
+    public List<TableName> filledTables() throws IOException {
+        List<TableName> swapped = interrupted().stream().map(Staging::table).toList();
+        return tables().stream()
+                .filter(table -> swapped.contains(table) || mayHaveFiles(table))
+                .toList();
+    }
+
+    private boolean mayHaveFiles(TableName table) {
+        try (Stream<Path> entries = Files.walk(data.directory(table))) {
+            return entries.anyMatch(entry -> !Files.isDirectory(entry, NOFOLLOW_LINKS));
+        } catch (IOException | UncheckedIOException e) {
+            return true;
+        }
     }
 
     private List<Staging> interrupted() throws IOException {

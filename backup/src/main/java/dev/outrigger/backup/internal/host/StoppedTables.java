@@ -45,6 +45,9 @@ public interface StoppedTables {
     /** Lists the tables, including those that an interrupted restore of the node was about to put in place. */
     List<TableName> tables() throws IOException;
 
+    /** Lists the {@link #tables} that may have data. Leaves out those that consist only of directories, which scripts, images and mounts create. */
+    List<TableName> filledTables() throws IOException;
+
     /** Records which tables have files now, so that the node later learns that the directory was empty, even if a restore has filled it. */
     void recordFiles() throws IOException;
 

@@ -52,7 +52,7 @@ final class RestoreCommand {
 
     @Option(
             names = "--if-empty",
-            description = "Succeeds without asking the store if DIRECTORY has tables, even with --replace.")
+            description = "Succeeds without asking the store if DIRECTORY has tables with files, even with --replace.")
     private boolean ifEmpty;
 
     @Option(

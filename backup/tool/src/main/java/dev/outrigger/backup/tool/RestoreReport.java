@@ -1,7 +1,5 @@
 package dev.outrigger.backup.tool;
 
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.host.SetAsideDirectory;
 import dev.outrigger.backup.internal.host.StoppedTables;
@@ -10,13 +8,11 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Says how the command {@code restore} has ended, and where data is that was moved aside. Used once. */
 final class RestoreReport {
@@ -66,26 +62,7 @@ final class RestoreReport {
         output.fields(json -> json.field("result", "not_empty").strings("kept_tables", names(existing)));
         output.line("Nothing was restored, because the directory has tables: "
                 + DisplayFormats.names(existing, DisplayFormats.MAX_NAMES) + ".");
-        if (haveNoFiles(existing)) {
-            output.note("These tables have no files. If a script has created their directories, remove those, and run"
-                    + " the command again before you start the node.");
-        }
         noteSetAside(Optional.empty());
-    }
-
-    private boolean haveNoFiles(List<TableName> existing) {
-        try {
-            for (TableName table : existing) {
-                try (Stream<Path> entries = Files.walk(tables.directory(table))) {
-                    if (entries.anyMatch(entry -> !Files.isDirectory(entry, NOFOLLOW_LINKS))) {
-                        return false;
-                    }
-                }
-            }
-            return true;
-        } catch (IOException | UncheckedIOException e) {
-            return false; // A note must not keep a node from starting.
-        }
     }
 
     /** Writes only the JSON result, since {@link RestoreChoice} has already printed the message. */

@@ -68,10 +68,10 @@ final class RestoreRun {
                 finish(unfinished.get());
             } else if (unfinished.isPresent() && !supersedes(unfinished.get())) {
                 throw node.refusal("has another restore. " + describeWaysOut(unfinished.get()));
-            } else if (options.ifEmpty() && !tables.tables().isEmpty()) {
+            } else if (options.ifEmpty() && !tables.filledTables().isEmpty()) {
                 report.hasTables();
             } else {
-                requireNoTables(tables.tables());
+                requireNoTables(tables.filledTables());
                 source.open(at -> restore(at, unfinished));
             }
         } catch (IOException | RuntimeException e) {
@@ -121,7 +121,7 @@ final class RestoreRun {
     }
 
     private boolean hasNothingToLose(UnfinishedRestore unfinished) throws IOException {
-        return !unfinished.hasChangedTables() && tables.tables().isEmpty();
+        return !unfinished.hasChangedTables() && tables.filledTables().isEmpty();
     }
 
     /** Advises --replace only if it is needed. An init container that keeps it would replace the data at each start. */
@@ -219,7 +219,7 @@ final class RestoreRun {
         if (hasRecord() != hadRecord) {
             throw node.refusal("was changed by another restore meanwhile. Run the command again");
         }
-        requireNoTables(tables.tables());
+        requireNoTables(tables.filledTables());
     }
 
     private static void giveUp(RestoreSteps restoreSteps, Exception failure) {
@@ -259,12 +259,11 @@ final class RestoreRun {
         restoreSteps.finish();
     }
 
-    /** Returns the tables that this restore has not put in place. Leaves out empty directories, which start scripts create. */
+    /** Returns the tables that this restore has not put in place. */
     private List<TableName> createdSince(ToolRestore restore) throws IOException {
         List<TableName> created = new ArrayList<>();
-        for (TableName table : tables.tables()) {
-            if (!tables.isInPlace(restore.restore(), table)
-                    && !RestoreSteps.isEmptyDirectory(tables.directory(table))) {
+        for (TableName table : tables.filledTables()) {
+            if (!tables.isInPlace(restore.restore(), table)) {
                 created.add(table);
             }
         }

@@ -137,7 +137,7 @@ final class RestoreSteps {
         }
     }
 
-    static boolean isEmptyDirectory(Path path) throws IOException {
+    private static boolean isEmptyDirectory(Path path) throws IOException {
         if (!Files.isDirectory(path, NOFOLLOW_LINKS) || !Files.isReadable(path)) {
             return false;
         }

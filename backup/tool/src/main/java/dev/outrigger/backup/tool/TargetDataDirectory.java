@@ -131,7 +131,7 @@ final class TargetDataDirectory implements AutoCloseable {
     private boolean hasTablesToReplace() {
         try {
             return !Files.exists(UnfinishedRestore.file(tables.own()))
-                    && !tables.tables().isEmpty();
+                    && !tables.filledTables().isEmpty();
         } catch (IOException e) {
             return false; // The next run reports it.
         }

@@ -29,12 +29,10 @@ class RestoreIfEmptyTest extends RestoreTestBase {
         "false, lost+found/x",
         "false, .hidden/x",
         "false, file",
-        "false, orders/",
         "false, orders/x",
         "true, lost+found/x",
         "true, .outrigger-restore",
         "true, .hidden",
-        "true, sub/",
         "true, ./"
     })
     void theToolCountsTablesAsTheNodeDoes(boolean isOneTable, String entry) throws Exception {
@@ -74,11 +72,31 @@ class RestoreIfEmptyTest extends RestoreTestBase {
     }
 
     @ParameterizedTest
-    @CsvSource({"orders, --if-empty", "orders/wal, --if-empty", "wal, --if-empty --one-table"})
-    void emptyDirectoriesThatCountAsATableArePointedOut(String directory, String options) throws Exception {
+    @CsvSource({
+        "logs, --if-empty",
+        "logs/gc, --if-empty",
+        "orders, --if-empty",
+        "orders/wal, --if-empty",
+        "logs, --if-empty --one-table",
+        "logs, --json"
+    })
+    void directoriesWithoutFilesPreventNoRestore(String directory, String options) throws Exception {
+        boolean isOneTable = options.contains("--one-table");
+        backUp("b1", isOneTable ? "data" : "orders");
         Files.createDirectories(data(directory));
 
-        assertThat(restore("--writer node-1 " + options).succeeded().out()).contains("If a script has created");
+        restore("--writer node-1 " + options).succeeded();
+
+        assertThat(data(isOneTable ? "a.txt" : "orders/a.txt")).hasContent("b1");
+    }
+
+    @Test
+    void anEmptyDirectoryDoesNotHideTheTableThatTheNodeWasReplacing() throws Exception {
+        backUp("b1", "data");
+        interruptNode(".outrigger", "data");
+        Files.createDirectories(data("data"));
+
+        assertThat(restore("--writer node-1 --if-empty").succeeded().out()).contains("has tables: data");
     }
 
     @ParameterizedTest
