@@ -121,6 +121,20 @@ class BackupMetricsTest {
     }
 
     @Test
+    void aBackupOfOneTableIsCountedButIsNotTheLastSuccess() throws Exception {
+        node.backUp("b1");
+        List<String> before = successes();
+        node.clock.advance(Duration.ofHours(1));
+
+        awaitResponse(node.send(Method.POST, "/backup", backupRequest("b2", "\"table_names\":[\"users\"]")));
+
+        assertThat(MetricsText.of(node)).contains(ENDED + "\"completed\"} 2");
+        assertThat(successes()).isEqualTo(before);
+        node.restart();
+        assertThat(successes()).isEqualTo(before);
+    }
+
+    @Test
     void aClockThatWasAheadDoesNotChangeTheTimeOfTheLastSuccess() throws Exception {
         node.clock.jump(Duration.ofDays(365));
         node.backUp("b1");

@@ -103,8 +103,7 @@ public final class BackupTask extends JobAttempt {
                         .filter(table -> table.error().isEmpty())
                         .map(ManifestTable::name)
                         .toList());
-        services.metrics().backup().recordEnd(outcome.outcome(), control.task().createdAt());
-        services.metrics().recordResult(request.location(), result);
+        services.metrics().recordBackup(request, result, control.task().createdAt());
         JobServices.followUp(
                 request.location(),
                 location -> storedBackups.submitAfterBackup(

@@ -83,8 +83,11 @@ public final class BackupMetrics {
     public void readHistory(Stream<Task> backups, Stream<Task> restores) {
         backup.replay(backups, job -> {
             BackupResult result = BackupResult.read(job.result()).orElseThrow();
-            backup.recordEarlierEnd(result.tables().outcome(), job);
-            recordResult(BackupRequest.decode(job.payload()).location(), result);
+            BackupRequest request = BackupRequest.decode(job.payload());
+            if (request.tables().isEmpty()) {
+                backup.recordEarlierEnd(result.tables().outcome(), job);
+            }
+            recordResult(request, result);
         });
         restore.replay(restores, job -> {
             RestoreResult result = RestoreResult.read(job.result()).orElseThrow();
@@ -92,14 +95,25 @@ public final class BackupMetrics {
         });
     }
 
+    /** Records the end of a backup. One of selected tables is not the last success, since that would hide how old the copies of the others are. */
+    public void recordBackup(BackupRequest request, BackupResult result, Instant requestedAt) {
+        if (request.tables().isEmpty()) {
+            backup.recordEnd(result.tables().outcome(), requestedAt);
+        } else {
+            backup.count(result.tables().outcome());
+        }
+        recordResult(request, result);
+    }
+
     /** Records until when a backup is locked, and what it has added. Only completed backups count. */
-    public void recordResult(Location location, BackupResult result) {
+    private void recordResult(BackupRequest request, BackupResult result) {
+        Location location = request.location();
         if (result.tables().outcome() != JobOutcome.COMPLETED) {
             return;
         }
         result.increment().ifPresent(last -> lastIncrements.put(location.toString(), last));
         // A directory has no Object Lock, so a backup there must not reset the time that is known for a bucket.
-        if (location instanceof S3Location) {
+        if (location instanceof S3Location && request.tables().isEmpty()) {
             lockedUntil = result.lockedUntil();
         }
     }

@@ -42,8 +42,13 @@ public final class TransferMetrics {
     }
 
     public void recordEnd(JobOutcome outcome, Instant requestedAt) {
-        ended.merge(outcome, 1L, Long::sum);
+        count(outcome);
         updateLast(outcome, requestedAt, clock.instant());
+    }
+
+    /** Counts a job that cannot be the last success. */
+    void count(JobOutcome outcome) {
+        ended.merge(outcome, 1L, Long::sum);
     }
 
     /** Records the end of a job of an earlier process, which is not counted. */
