@@ -340,6 +340,36 @@ class UnnoticedChangesTest {
         assertNextReadingReports(OTHER_MIDDLE);
     }
 
+    @Test
+    void aFileThatIsCopiedOverWithItsTimeWhileTheNodeIsStoppedIsBackedUpAndReported() throws Exception {
+        seriesLength = 100;
+        backUpTwoFilesAndStop();
+        write(FILE, OTHER_MIDDLE);
+
+        assertNextBackupReports(OTHER_MIDDLE);
+    }
+
+    @Test
+    void aRestartAloneMakesNoFileSuspect() throws Exception {
+        seriesLength = 100;
+        backUpTwoFilesAndStop();
+
+        backUp();
+
+        assertThat(skippedBytes()).isEqualTo("outrigger_backup_skipped_bytes_total " + 2 * BYTES);
+    }
+
+    private void backUpTwoFilesAndStop() throws Exception {
+        write("2.sst", OTHER);
+        backUpUntilSkipped();
+        stop();
+        FileTime stopped = Files.getLastModifiedTime(Files.createFile(home.resolve("stopped")));
+        await("the next step of the file system's clock")
+                .until(() -> Files.getLastModifiedTime(Files.writeString(home.resolve("now"), "x"))
+                                .compareTo(stopped)
+                        > 0);
+    }
+
     /** Overwrites a file that exists. */
     private Path write(String name, byte[] content) throws IOException {
         return Files.setLastModifiedTime(Files.write(table.resolve(name), content), OLD);

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -112,6 +113,16 @@ abstract sealed class DataDirectory implements TableLayout permits MultiTableDir
         }
         return Stream.concat(obstaclesOnDisk().stream(), unclosed.obstacles().stream())
                 .toList();
+    }
+
+    @Override
+    public final Set<Long> touchedFiles(TableName table) {
+        return TouchedFiles.of(this, table);
+    }
+
+    /** Returns the directory for the links and copies of snapshots. It may not exist. */
+    final Path temporary() {
+        return own.resolve("temporary");
     }
 
     @Override

@@ -121,7 +121,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         this.closer = new TableCloser(settings, data);
         this.checkpoints = new CheckpointSnapshots(settings, this::isRejected);
         this.staging = data.staging;
-        this.temporary = data.own.resolve("temporary");
+        this.temporary = data.temporary();
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.stream.Collectors;
 
 /**
  * The layout of a host that implements the SPI itself. Such a host may wrap a {@link TableLayoutOwner}, which must not mistake backups for a table.
@@ -69,6 +70,13 @@ public final class CompositeTableLayout implements TableLayout {
             }
         }
         return files;
+    }
+
+    @Override
+    public Set<Long> touchedFiles(TableName table) {
+        return all().stream()
+                .flatMap(layout -> layout.touchedFiles(table).stream())
+                .collect(Collectors.toSet());
     }
 
     /** Returns the files at the start for each layout that no node uses yet. */

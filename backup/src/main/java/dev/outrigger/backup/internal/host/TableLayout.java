@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Where the tables of a host are on its disks, as far as the library knows it. Texts are for clients. Safe for use by many threads. */
 public interface TableLayout {
@@ -81,6 +82,14 @@ public interface TableLayout {
     /** Returns where a restore may have left a marker. Lists a directory, but touches no entry of it and does not call the host. */
     default List<RestoreMarkerFile> markerFiles() throws IOException {
         return List.of();
+    }
+
+    /**
+     * Returns the inodes of a table's files whose status has changed since the last snapshot was removed. Such a file may have been overwritten
+     * under its old modification time. Visits all files of the table. Ask before the first snapshot, whose links change the status too.
+     */
+    default Set<Long> touchedFiles(TableName table) {
+        return Set.of();
     }
 
     /** Returns what each data directory had at the start. */

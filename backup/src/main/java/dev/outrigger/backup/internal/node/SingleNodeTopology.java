@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreReadinessGate;
@@ -137,6 +138,9 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
                 services.order().unfinishedBackups().map(job -> job.id().value());
         Set<String> jobs = Stream.concat(restores, backups).collect(Collectors.toSet());
         markers.restoredTables().forEach(services.restore().knownFiles()::forget);
+        services.restore()
+                .knownFiles()
+                .doubtAtStart(TableLayout.of(services.backup().source())::touchedFiles);
         services.filledTables().noteStart(jobs, services.queue().now());
         services.toolRestores().learn(markers, jobs, services.queue().now(), services.replacement()::restoredByTool);
         services.order().tablesReplacedFor(job -> services.toolRestores().supersede(new RestoreId(job.value())));

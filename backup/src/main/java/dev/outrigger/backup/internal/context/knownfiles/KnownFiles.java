@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -97,6 +98,17 @@ public final class KnownFiles {
                     .forEach(other -> other.doubt(table));
             cache.doubtElsewhere(found.place, table);
         }
+    }
+
+    /**
+     * Makes the next backup at each location read the files that someone may have overwritten while the node was stopped, as {@code cp -p} does. Called
+     * before the first backup. The cache keeps the doubt, because the links of the next snapshot remove the evidence.
+     *
+     * @param touched returns the inodes of these files; called only for tables with known files
+     */
+    public void doubtAtStart(Function<TableName, Set<Long>> touched) {
+        Map<TableName, Set<Long>> inodes = new HashMap<>();
+        cache.doubt(table -> inodes.computeIfAbsent(table, touched));
     }
 
     /** Returns the number of known files. One that is known at two locations counts twice. */

@@ -17,11 +17,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Keeps the known files in a directory, with one file for each shard: {@code PLACE/table-NAME/SHARD}. No method fails, since a lost file only
@@ -34,6 +38,7 @@ final class KnownFilesCache {
     private static final Log LOG = Log.of("outrigger.backup");
 
     private static final String TEMPORARY = ".tmp";
+    private static final String TABLE = "table-";
 
     private final Optional<Path> root;
 
@@ -125,16 +130,38 @@ final class KnownFilesCache {
                 directory(place, table)
                         .map(KnownFilesCache::list)
                         .orElse(List.of())
-                        .forEach(file -> doubt(place, file));
+                        .forEach(file -> doubt(place, file, known -> true));
             }
         }
     }
 
-    private void doubt(Place place, Path file) {
+    private void doubt(Place place, Path file, Predicate<KnownFile> which) {
         read(place, file).ifPresent(shard -> {
-            shard.doubt();
+            shard.files.values().stream().filter(which).forEach(known -> known.isInDoubt = true);
             write(file, shard);
         });
+    }
+
+    /** Puts the files with certain inodes in doubt at all places. Reads no shard of a table that has none. */
+    synchronized void doubt(Function<TableName, Set<Long>> inodes) {
+        for (Place place : places()) {
+            for (Path directory : directory(place).map(KnownFilesCache::list).orElse(List.of())) {
+                Set<Long> touched = tableOf(directory).map(inodes).orElse(Set.of());
+                if (!touched.isEmpty()) {
+                    list(directory).forEach(file -> doubt(place, file, known -> touched.contains(known.key.inode())));
+                }
+            }
+        }
+    }
+
+    private static Optional<TableName> tableOf(Path directory) {
+        try {
+            return Optional.of(String.valueOf(directory.getFileName()))
+                    .filter(name -> name.startsWith(TABLE))
+                    .map(name -> new TableName(URLDecoder.decode(name.substring(TABLE.length()), UTF_8)));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     private List<Place> places() {
@@ -149,7 +176,7 @@ final class KnownFilesCache {
     }
 
     private Optional<Path> directory(Place place, TableName table) {
-        return directory(place).map(tables -> tables.resolve("table-" + table.encoded()));
+        return directory(place).map(tables -> tables.resolve(TABLE + table.encoded()));
     }
 
     private Optional<Path> file(Place place, KnownShard shard) {

@@ -32,7 +32,8 @@
  * that shard in its newest committed backup. Otherwise a backup may have been made that the cache has not seen: by a copy of the volume,
  * before the volume was reverted, or by an older release. Such a cache could skip a file that was found changed, or repeat a change record
  * that an operator has removed. A shard that is dropped, damaged or missing costs one full read. A file that has changed once is
- * read again after each restart, without a comparison, because the operator may have reverted only the volume of the data.
+ * read again after each restart, without a comparison, because the operator may have reverted only the volume of the data. If the
+ * tables are directories, the start also puts each file in doubt whose ctime is later than the removal of the last snapshot.
  */
 @NullMarked
 package dev.outrigger.backup.internal.context.knownfiles;
