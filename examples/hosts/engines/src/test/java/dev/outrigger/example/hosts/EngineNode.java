@@ -64,9 +64,15 @@ final class EngineNode implements AutoCloseable {
 
     /** Returns the share of its bytes that the backup has added to the location, from 0 to 1. */
     double backUpIncrementally(int backup) throws Exception {
+        String answer = backUpUnderRule(backup);
+        return number(answer, "added_bytes") / number(answer, "size_bytes");
+    }
+
+    /** Returns the result of the backup. */
+    String backUpUnderRule(int backup) throws Exception {
         String answer = send(post("/backup", backup, ",\"rule\":\"default\""));
         assertThat(answer).contains(COMPLETED);
-        return number(answer, "added_bytes") / number(answer, "size_bytes");
+        return answer;
     }
 
     private static double number(String json, String field) {
