@@ -1,7 +1,8 @@
 # An image of kv-node. From the root of the repository:
 #   docker build -f examples/deploy/Dockerfile -t kv-node .
-#   docker run --stop-timeout 60 -p 127.0.0.1:6000:6000 -p 127.0.0.1:8080:8080 -v kv-data:/data kv-node
-# Without --stop-timeout, Docker kills the node 10 s after it has told it to stop.
+#   docker run --hostname kv-1 --stop-timeout 60 -p 127.0.0.1:6000:6000 -p 127.0.0.1:8080:8080 -v kv-data:/data kv-node
+# Without --stop-timeout, Docker kills the node 10 s after it has told it to stop. Without --hostname, a new container would not
+# recognize the backups of a lost volume. To keep backups off that volume, mount another one and add --backup-root.
 FROM maven:3-eclipse-temurin-17 AS build
 WORKDIR /src
 COPY . .

@@ -181,6 +181,46 @@ public record BackupOptions(
         return List.of(root.toUri().toString());
     }
 
+    /** Returns a warning if backups go to the file system of the data directory. */
+    public Optional<String> sameDiskWarning(Path data, Settings settings) {
+        List<String> locations = new ArrayList<>();
+        settings.ifSet(
+                Setting.BACKUP_LOCATION,
+                text -> locations.add(BackupPolicy.at(text).location()));
+        if (locations.isEmpty()) {
+            locations.addAll(
+                    roots.isEmpty() ? List.of(data.resolve("backups").toUri().toString()) : roots);
+        }
+        return locations.stream()
+                .filter(location -> isOnDiskOf(data, location))
+                .findFirst()
+                .map(location ->
+                        "The backups in " + location + " lie on the disk of the data, and would be lost with it."
+                                + " Set --backup-root to another disk or a bucket.");
+    }
+
+    private static boolean isOnDiskOf(Path data, String location) {
+        if (!location.startsWith("file:")) {
+            return false;
+        }
+        try {
+            Path directory = Path.of(URI.create(location));
+            while (Files.notExists(directory) && directory.getParent() != null) {
+                directory = directory.getParent(); // The first backup creates a location below its root.
+            }
+            return disk(directory).equals(disk(data));
+        } catch (IOException | IllegalArgumentException e) {
+            return false; // The check backup-locations reports it.
+        }
+    }
+
+    /** Prefers the device, since two mounts of one file system are different file stores. */
+    private static Object disk(Path path) throws IOException {
+        return path.getFileSystem().supportedFileAttributeViews().contains("unix")
+                ? Files.getAttribute(path, "unix:dev")
+                : Files.getFileStore(path);
+    }
+
     private S3Settings s3Settings(Optional<? extends SecretStore> secrets) {
         S3Settings.Builder settings = S3Settings.builder();
         s3Endpoint.ifPresent(settings::endpoint);

@@ -24,6 +24,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -77,7 +79,6 @@ public final class Node implements AutoCloseable {
         workers.start();
         Observability observability = new Observability(store, workers);
         Optional<Keystore> secrets = secrets(store.directory().path());
-        BackupWriter.checkWait(options, store.directory().path());
         Consumer<BackupsBuilder> operatorSettings =
                 builder -> BackupWriter.applyTo(builder.settings(options.settings()), options.settings());
         Backups backups = closer.register(
@@ -99,7 +100,15 @@ public final class Node implements AutoCloseable {
                 sidecar.address(),
                 store.directory().path(),
                 options.requiresAuthentication(),
-                options.isTls());
+                options.isTls(),
+                backupWarnings(store.directory().path()));
+    }
+
+    private List<String> backupWarnings(Path data) throws IOException {
+        List<String> warnings = new ArrayList<>();
+        options.backups().sameDiskWarning(data, options.settings()).ifPresent(warnings::add);
+        BackupWriter.warning(options.settings(), data).ifPresent(warnings::add);
+        return warnings;
     }
 
     /** Drains the node, closes all parts and waits until they are closed. If {@link #start()} still runs, it fails. */

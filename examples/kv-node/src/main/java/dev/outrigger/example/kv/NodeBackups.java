@@ -34,8 +34,8 @@ final class NodeBackups {
             throws IOException {
         StoreBackups tables = new StoreBackups(store);
         Path data = store.directory().path();
-        BackupsBuilder builder = Backups.builder(
-                        NodeId.loadOrCreate(data, PRODUCT), PRODUCT, version, tables, tables, data.resolve("ops"))
+        String id = NodeId.loadOrCreate(data, BackupWriter.derive(data));
+        BackupsBuilder builder = Backups.builder(id, PRODUCT, version, tables, tables, data.resolve("ops"))
                 .startedEmpty(!store.directory().hasDatabase())
                 .startedByHost();
         options.applyTo(builder, data, secrets);

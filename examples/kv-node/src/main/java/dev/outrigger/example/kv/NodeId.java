@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * Identifies a node among all nodes that write backups to the same location. Only the node that started a backup removes what is left of it
@@ -27,20 +26,19 @@ public final class NodeId {
     /**
      * Returns the id of the node that owns a data directory. Creates an id if the directory has none.
      *
-     * @param product the prefix of a new id
+     * @param newId the id for a directory that has none
      * @throws IOException if the id can be neither read nor written
      */
-    public static String loadOrCreate(Path data, String product) throws IOException {
+    public static String loadOrCreate(Path data, String newId) throws IOException {
         Optional<String> known = load(data);
         if (known.isPresent()) {
             return known.get();
         }
-        String id = product + "-" + UUID.randomUUID();
         // A crash leaves no file or a complete one.
         Path temporary = data.resolve("." + FILE_NAME + ".tmp");
-        Files.writeString(temporary, id + "\n", US_ASCII, CREATE, TRUNCATE_EXISTING, WRITE, DSYNC);
+        Files.writeString(temporary, newId + "\n", US_ASCII, CREATE, TRUNCATE_EXISTING, WRITE, DSYNC);
         Files.move(temporary, data.resolve(FILE_NAME), ATOMIC_MOVE);
-        return id;
+        return newId;
     }
 
     static Optional<String> load(Path data) throws IOException {

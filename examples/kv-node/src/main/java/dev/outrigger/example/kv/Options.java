@@ -78,7 +78,7 @@ public record Options(
               --help                print this text
 
             Variables such as OUTRIGGER_PORT and OUTRIGGER_BACKUP_AT replace options: see docs/reference/settings.md.
-            OUTRIGGER_BACKUP_WRITER names the writer of the backups (default: the random id in DIR/node-id).
+            OUTRIGGER_BACKUP_WRITER names the writer of the backups (default: derived from the host name and DIR at the first start).
             """;
 
     /** The defaults. */

@@ -2,6 +2,7 @@ package dev.outrigger.example.kv;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The addresses and the data directory of a node that runs.
@@ -11,6 +12,12 @@ import java.nio.file.Path;
  * @param data the data directory
  * @param authenticated whether the sidecar requires authentication for privileged routes
  * @param tls whether the sidecar speaks TLS
+ * @param warnings why the backups would not help after the loss of the disk
  */
 public record RunningNode(
-        InetSocketAddress respAddress, InetSocketAddress opsAddress, Path data, boolean authenticated, boolean tls) {}
+        InetSocketAddress respAddress,
+        InetSocketAddress opsAddress,
+        Path data,
+        boolean authenticated,
+        boolean tls,
+        List<String> warnings) {}

@@ -1,5 +1,7 @@
 package dev.outrigger.example.kv;
 
+import static java.util.stream.Collectors.joining;
+
 import java.net.InetSocketAddress;
 
 /** The message that the node prints when it has started: its addresses, and commands to try first. */
@@ -19,13 +21,16 @@ final class StartupMessage {
                              curl -s %3$s/ready
                              curl -s %3$s/metrics
                 %4$s
-                Ctrl-C stops it.
+                %6$sCtrl-C stops it.
                 """.formatted(
                         node.data(),
                         node.respAddress().getPort(),
                         url(node.opsAddress(), node.tls()),
                         accessHint(node),
-                        hostAndPort(node.respAddress()));
+                        hostAndPort(node.respAddress()),
+                        node.warnings().stream()
+                                .map(text -> "Warning: " + text + "\n\n")
+                                .collect(joining()));
     }
 
     private static String accessHint(RunningNode node) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.settings.Settings;
-import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.RespConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The wait for a restore protects a node that loses its data directory, or the node says why it cannot. */
+/** The wait for a restore protects a node that loses its data directory. */
 @Tag("slow")
 class WaitForRestoreTest {
 
@@ -44,30 +43,6 @@ class WaitForRestoreTest {
 
             await().until(() -> NodeProcess.get(port, "/ready").statusCode() == 200);
             assertThat(ask(running, "EXISTS foo")).contains("1");
-        }
-    }
-
-    @Test
-    void withoutThatNameANewNodeSaysThatItCannotWait() throws Exception {
-        try (LogCapture log = LogCapture.ofRoot();
-                Node node = node("new", Map.of(WAIT, "true", "backup-roots", root()))) {
-            node.start();
-
-            assertThat(log.text()).contains("Set OUTRIGGER_BACKUP_WRITER to the writer of its earlier backups");
-        }
-    }
-
-    @Test
-    void aNodeThatHasItsDataStartsAndSaysWhatItWouldLose() throws Exception {
-        try (Node node = node("data", Map.of())) {
-            node.start();
-        }
-        String id = NodeId.load(directory.resolve("data")).orElseThrow();
-        try (LogCapture log = LogCapture.ofRoot();
-                Node node = node("data", Map.of(WAIT, "true"))) {
-            node.start();
-
-            assertThat(log.text()).contains("Set OUTRIGGER_BACKUP_WRITER to " + id, "Set --backup-root");
         }
     }
 

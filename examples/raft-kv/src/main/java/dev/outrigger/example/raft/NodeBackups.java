@@ -12,6 +12,7 @@ import dev.outrigger.example.raft.engine.RaftEngine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.UUID;
 
 /** Configures the backup and the restore of a node's part of the cluster. */
 final class NodeBackups {
@@ -29,7 +30,7 @@ final class NodeBackups {
      */
     static Backups open(Options options, String version, RaftEngine engine, Path data) throws IOException {
         BackupsBuilder builder = Backups.builder(
-                        NodeId.loadOrCreate(data, PRODUCT),
+                        NodeId.loadOrCreate(data, PRODUCT + "-" + UUID.randomUUID()),
                         PRODUCT,
                         version,
                         new ClusterBackupSource(engine, data.resolve("checkpoints")),

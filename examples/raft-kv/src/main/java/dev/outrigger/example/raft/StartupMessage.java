@@ -23,14 +23,18 @@ final class StartupMessage {
                   curl -s '%5$s/cluster/shards?type=kv'
                   curl -s %5$s/cluster/restart-safety
                 %6$s
-                Ctrl-C stops it.
+                %7$sCtrl-C stops it.
                 """.formatted(
                         options.data().toAbsolutePath().normalize(),
                         text,
                         first.respPort(),
                         last.respPort(),
                         url(first, options),
-                        accessHint(options));
+                        accessHint(options),
+                        options.backups()
+                                .sameDiskWarning(options.data(), options.settings())
+                                .map(warning -> "Warning: " + warning + "\n\n")
+                                .orElse(""));
     }
 
     private static String nodeLine(MemberAddress node, Options options) {

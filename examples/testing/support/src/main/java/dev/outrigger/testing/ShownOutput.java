@@ -20,7 +20,7 @@ final class ShownOutput {
 
     /** A scheduled backup, a job, a node or a restore. */
     private static final String ID = "auto-\\d{8}T\\d{6}Z-\\p{XDigit}{8}|\\p{XDigit}{12}-\\p{XDigit}{4}-\\p{XDigit}{16}"
-            + "|(?:kv-node-)?\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
+            + "|kv-node-\\w+-\\p{XDigit}{12}|\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
 
     private static final String TIME = "\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]+Z?";
     private static final String SIZE = "[\\d.,]+ (?:bytes|[kKMG]?i?B)\\b|(?<=bytes\":)\\d+";
@@ -72,7 +72,7 @@ final class ShownOutput {
                 pattern.append(Pattern.quote(realIds.get(part.group())));
             } else {
                 newIds.add(part.group());
-                pattern.append("([\\w-]+)");
+                pattern.append("([\\w.-]+)");
             }
         }
         return Pattern.compile(pattern + Pattern.quote(shown.substring(end)));
