@@ -16,7 +16,7 @@ class LostDiskTest {
     Path directory;
 
     @Test
-    void aNodeWithoutAWriterSettingNoticesTheLoss() throws Exception {
+    void aNodeWithoutAWriterSettingNoticesTheLossAndWaits() throws Exception {
         try (DefaultNode node = new DefaultNode(directory).awaitReadiness()) {
             assertThat(StartupMessage.of(node.running))
                     .contains("lie on the disk of the data")
@@ -28,7 +28,7 @@ class LostDiskTest {
 
         try (DefaultNode node = new DefaultNode(directory)) {
             await().untilAsserted(() -> assertThat(node.get("/?verbose")).contains("restore its backup real"));
-            // WAIT
+            assertThat(node.get("/ready")).contains("gate:backup-wait-for-restore");
 
             node.restore("real");
 
