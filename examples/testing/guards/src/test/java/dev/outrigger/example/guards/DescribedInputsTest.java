@@ -61,6 +61,7 @@ class DescribedInputsTest {
             entry("BackupRequestBody", "POST /api/v1/backup"),
             entry("RequestDefaults", "GET /api/v1/backups/.*"),
             entry("RetentionRoute", "GET /api/v1/retention"),
+            entry("AcknowledgementRoutes", "POST /api/v1/acknowledgements"),
             entry("RestoreRoutes", "POST /api/v1/restore"),
             entry("CatalogRoutes", "\\w+ /api/v1/(backups.*|gc)"),
             entry("DroppedTableRoutes", "PUT /api/v1/dropped-tables/.*"),

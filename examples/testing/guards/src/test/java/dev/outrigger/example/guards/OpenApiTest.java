@@ -143,6 +143,7 @@ final class OpenApiTest {
                     "/api/v1/gc" ->
                 Optional.of(
                         "{\"backup_id\":\"b1\",\"restore_mode\":\"overwrite\",\"location\":\"" + location() + "\"}");
+            case "/api/v1/acknowledgements" -> Optional.of("{\"reasons\":[\"shrunk-table\"]}");
             default -> Optional.ofNullable(BODIES.get(template));
         };
     }
