@@ -178,7 +178,8 @@ final class OperatorPolicy {
                         at.over(times.backups()),
                         verifyAt.over(times.verifications()),
                         proveAt.over(times.rehearsals()),
-                        latestDelay.over(times.latestDelay())),
+                        latestDelay.over(times.latestDelay()),
+                        verifyAt.isSet ? verifyAt.value.isPresent() : times.verifiesByDefault()),
                 code.keepPeriods(),
                 mayShrink.over(code.shrinkingTables(), Set.of()));
         for (Map.Entry<KeepSetting, Value<String>> period : periods.entrySet()) {

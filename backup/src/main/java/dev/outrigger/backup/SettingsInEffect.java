@@ -2,6 +2,7 @@ package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.host.calendar.CronExpression;
+import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
 import dev.outrigger.backup.internal.operation.replacement.RestoreWait;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -169,6 +170,10 @@ final class SettingsInEffect {
         BackupPolicy plain = policy.timeZone(ZoneId.of("UTC"));
         plain = policy.times().backups().isPresent() ? plain.backupAt("@daily") : plain;
         plain = policy.times().verifications().isPresent() ? plain.verifyAt("@daily") : plain;
+        if (ScheduledJob.Kind.VERIFY_ALL.scheduleIn(policy).isEmpty()
+                && ScheduledJob.Kind.VERIFY_NEWEST.scheduleIn(policy).isEmpty()) {
+            plain = plain.verifyOnlyOnRequest();
+        }
         return policy.times().rehearsals().isPresent() ? plain.proveAt("@daily") : plain;
     }
 

@@ -100,7 +100,7 @@ class OperatorPolicyTest {
                 "keep-monthly=none",
                 "incremental=none");
 
-        assertThat(changed(OF_HOST, none)).isEqualTo(EMPTY.rule("host"));
+        assertThat(changed(OF_HOST, none)).isEqualTo(EMPTY.rule("host").verifyOnlyOnRequest());
     }
 
     @Test

@@ -255,6 +255,7 @@ class PieceRequestsTest {
 
     private void awaitJobs() {
         await().until(() -> TestNode.json(at.node.get("/jobs")).objects("jobs").stream()
+                .filter(job -> !job.string("type").equals("schedule"))
                 .noneMatch(job -> job.string("state").matches("running|pending")));
     }
 

@@ -103,6 +103,7 @@ class RestoreRequestsTest {
     private static void awaitJobs(UnaryOperator<String> get) {
         await().atMost(Duration.ofMinutes(3))
                 .until(() -> TestNode.json(get.apply("/jobs")).objects("jobs").stream()
+                        .filter(job -> !job.string("type").equals("schedule"))
                         .noneMatch(job -> job.string("state").matches("running|pending")));
     }
 }

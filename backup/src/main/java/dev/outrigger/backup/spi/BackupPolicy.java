@@ -208,7 +208,8 @@ public record BackupPolicy(
      * Verifies all backups at regular intervals, so that damage is found before a restore needs the backup. A
      * verification reads every byte, which may cost money at an object store.
      *
-     * <p>Default: backups are verified only on request.
+     * <p>Default: an {@linkplain #incremental incremental} policy verifies its newest backup, weekly in a directory and
+     * every 30 days in a bucket. Other backups are verified only on request.
      *
      * @param interval the time between two verifications, from a second to a hundred years
      * @throws IllegalArgumentException if the interval is out of range
@@ -218,6 +219,7 @@ public record BackupPolicy(
         return with(draft -> {
             draft.verifyEvery = every;
             draft.verifyTimes = Optional.empty();
+            draft.verifiesByDefault = true;
         });
     }
 
@@ -231,6 +233,20 @@ public record BackupPolicy(
         return with(draft -> {
             draft.verifyTimes = Optional.of(when);
             draft.verifyEvery = Optional.empty();
+            draft.verifiesByDefault = true;
+        });
+    }
+
+    /**
+     * Verifies backups only on request, even if they are {@linkplain #incremental incremental}. One corrupt piece can
+     * then damage a whole series unnoticed. Replaces {@link #verifyEvery(Duration)}, which names the default, and
+     * {@link #verifyAt(String)}. Operators set {@code backup-verify-at=none} instead.
+     */
+    public BackupPolicy verifyOnlyOnRequest() {
+        return with(draft -> {
+            draft.verifyTimes = Optional.empty();
+            draft.verifyEvery = Optional.empty();
+            draft.verifiesByDefault = false;
         });
     }
 
@@ -370,6 +386,10 @@ public record BackupPolicy(
      * all backups of its series, so keep backups for longer than a series lasts. {@code BackupsBuilder.open()} logs a
      * warning if the policy does not. Each series begins with an upload of everything, so frequent backups need long
      * series: 100 hourly backups last only four days.
+     *
+     * <p>Unless the policy {@linkplain #verifyEvery verifies} all backups, it verifies the newest one: weekly in a
+     * directory, and every 30 days in a bucket. If a piece is corrupt, a new series begins.
+     * {@link #verifyOnlyOnRequest()} turns that off.
      *
      * <p>In a cluster, one snapshot of a member covers up to 32 shards of a table. With more than 250 backups in a
      * series it covers fewer, down to 8 with 1,000. The member takes further snapshots, at later moments, for its other

@@ -16,19 +16,21 @@ import java.util.Optional;
  * @param verifications the times of verifications, in the same format
  * @param rehearsals the times of test restores, in the same format
  * @param latestDelay how late a scheduled job may still begin; empty for no limit
+ * @param verifiesByDefault whether an incremental policy without a verification verifies its newest backup
  */
 public record PlannedTimes(
         ZoneId zone,
         Optional<String> backups,
         Optional<String> verifications,
         Optional<String> rehearsals,
-        Optional<Duration> latestDelay) {
+        Optional<Duration> latestDelay,
+        boolean verifiesByDefault) {
 
     /** No job begins exactly on time, so a shorter limit would leave out the runs of a healthy node. */
     private static final Duration MIN_LATEST_DELAY = Duration.ofMinutes(1);
 
-    static final PlannedTimes NONE =
-            new PlannedTimes(ZoneId.of("UTC"), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    static final PlannedTimes NONE = new PlannedTimes(
+            ZoneId.of("UTC"), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), true);
 
     /** @throws IllegalArgumentException if times are malformed, or the delay is below a minute */
     public PlannedTimes {

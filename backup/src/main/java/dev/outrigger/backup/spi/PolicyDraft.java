@@ -23,6 +23,7 @@ final class PolicyDraft {
     Optional<String> verifyTimes;
     Optional<String> proveTimes;
     Optional<Duration> latestDelay;
+    boolean verifiesByDefault;
     int daily;
     int weekly;
     int monthly;
@@ -44,6 +45,7 @@ final class PolicyDraft {
         verifyTimes = policy.times().verifications();
         proveTimes = policy.times().rehearsals();
         latestDelay = policy.times().latestDelay();
+        verifiesByDefault = policy.times().verifiesByDefault();
         daily = policy.keepPeriods().daily();
         weekly = policy.keepPeriods().weekly();
         monthly = policy.keepPeriods().monthly();
@@ -62,7 +64,7 @@ final class PolicyDraft {
                 keepLast,
                 keepFor,
                 seriesLength,
-                new PlannedTimes(zone, backupTimes, verifyTimes, proveTimes, latestDelay),
+                new PlannedTimes(zone, backupTimes, verifyTimes, proveTimes, latestDelay, verifiesByDefault),
                 new KeptPeriods(daily, weekly, monthly, yearly),
                 shrinkingTables);
     }

@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.operation.verify.VerificationRecorder;
 import dev.outrigger.backup.internal.operation.verify.VerifyAll;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VerificationResult;
+import dev.outrigger.backup.internal.repository.retention.WriterBackups;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.Task;
@@ -21,9 +22,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Verifies one backup, or all at a location. A damaged backup is a result of the task, not a failure. */
+/** Verifies one backup, the newest of this writer, or all at a location. A damaged backup is a result of the task, not a failure. */
 public final class VerifyTask extends StoredBackupTask {
 
+    /** The type of the tasks that verify one backup. If the request names none, that is the newest good one. */
     public static final String TYPE = "verify";
 
     /** The type of the tasks that verify all backups. */
@@ -34,6 +36,9 @@ public final class VerifyTask extends StoredBackupTask {
 
     /** The number of damaged backups that get a warning. The remedy is the same for the others. */
     private static final int MAX_WARNED = 3;
+
+    /** How often the newest backup is chosen, if retention deletes it during its verification. */
+    private static final int MAX_TRIES = 3;
 
     private final Consumer<Location> repair;
 
@@ -56,9 +61,29 @@ public final class VerifyTask extends StoredBackupTask {
 
     @Override
     TaskResult attempt(BackupRepository repository) throws IOException, RejectedRequestException {
-        return request instanceof StoredBackupTaskPayload.One one
-                ? verify(one.id(), repository)
-                : verifyAll(repository);
+        if (request instanceof StoredBackupTaskPayload.One one) {
+            return verify(one.id(), repository);
+        }
+        return control.task().type().equals(TYPE) ? verifyNewest(repository) : verifyAll(repository);
+    }
+
+    private TaskResult verifyNewest(BackupRepository repository) throws IOException, RejectedRequestException {
+        for (int tries = 1; ; tries++) {
+            Optional<BackupId> newest = new WriterBackups(context, repository, context.writer()).newestGood();
+            if (newest.isEmpty()) {
+                services.missing().requireNoMissingBackup(repository);
+                control.log("there is no good backup to verify");
+                return TaskResult.none();
+            }
+            try {
+                return verify(newest.get(), repository);
+            } catch (RejectedRequestException e) {
+                if (e.reason() != RejectedRequestException.Reason.NOT_FOUND || tries == MAX_TRIES) {
+                    throw e;
+                }
+                control.log("backup " + newest.get() + " was deleted meanwhile");
+            }
+        }
     }
 
     private TaskResult verify(BackupId backup, BackupRepository repository)

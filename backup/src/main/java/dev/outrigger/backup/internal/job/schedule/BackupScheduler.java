@@ -92,7 +92,7 @@ public class BackupScheduler implements TaskHandler {
     private static boolean hasBegun(Task task) {
         return switch (task.type()) {
             case BackupTask.TYPE -> hasMade(BackupRequest.decode(task.payload()).id());
-            case VerifyTask.TYPE_OF_ALL, TestRestoreTask.TYPE ->
+            case VerifyTask.TYPE, VerifyTask.TYPE_OF_ALL, TestRestoreTask.TYPE ->
                 StoredBackupTaskPayload.decode(task.payload()).backup().isEmpty();
             default -> false;
         };
@@ -152,6 +152,7 @@ public class BackupScheduler implements TaskHandler {
             switch (job.kind()) {
                 case BACKUP, REPAIR -> submitBackup(context, job.location());
                 case VERIFY_ALL -> submitOnce(VerifyTask.TYPE_OF_ALL, job.location());
+                case VERIFY_NEWEST -> submitOnce(VerifyTask.TYPE, job.location());
                 case TEST_RESTORE -> submitOnce(TestRestoreTask.TYPE, job.location());
             }
         }

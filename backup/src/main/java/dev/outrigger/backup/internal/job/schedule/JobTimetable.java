@@ -32,6 +32,9 @@ record JobTimetable(Schedule schedule, Duration jitter, Optional<Duration> lates
         for (BackupPolicy policy : policies.policies()) {
             for (ScheduledJob.Kind kind : ScheduledJob.Kind.values()) {
                 Duration jitter = kind.makesBackup() ? policy.jitter() : Duration.ZERO;
+                // Nobody has chosen the time of the default verification, so it is never too late for it.
+                Optional<Duration> latestDelay =
+                        policy.times().latestDelay().filter(any -> kind != ScheduledJob.Kind.VERIFY_NEWEST);
                 kind.scheduleIn(policy)
                         .filter(any -> kind.isRecurring())
                         .ifPresent(schedule -> timings.put(
@@ -39,7 +42,7 @@ record JobTimetable(Schedule schedule, Duration jitter, Optional<Duration> lates
                                 new JobTimetable(
                                         schedule,
                                         jitter,
-                                        policy.times().latestDelay(),
+                                        latestDelay,
                                         policy.times().zone())));
             }
         }

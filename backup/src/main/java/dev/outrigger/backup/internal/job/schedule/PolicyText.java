@@ -25,6 +25,9 @@ final class PolicyText {
         ScheduledJob.Kind.VERIFY_ALL
                 .scheduleIn(policy)
                 .ifPresent(schedule -> parts.add("verifies " + schedule.describe()));
+        ScheduledJob.Kind.VERIFY_NEWEST
+                .scheduleIn(policy)
+                .ifPresent(schedule -> parts.add("verifies the newest backup " + schedule.describe()));
         ScheduledJob.Kind.TEST_RESTORE
                 .scheduleIn(policy)
                 .ifPresent(schedule -> parts.add("runs a test restore " + schedule.describe()));

@@ -50,7 +50,8 @@ record RecurringJob(String type, String name, Location location, int failures, O
             if (policies.retention(at).isPresent()) {
                 all.add(new RecurringJob(CleanupTask.TYPE, "Retention", at, 1, Optional.empty()));
             }
-            for (ScheduledJob.Kind kind : List.of(ScheduledJob.Kind.VERIFY_ALL, ScheduledJob.Kind.TEST_RESTORE)) {
+            for (ScheduledJob.Kind kind : List.of(
+                    ScheduledJob.Kind.VERIFY_ALL, ScheduledJob.Kind.VERIFY_NEWEST, ScheduledJob.Kind.TEST_RESTORE)) {
                 if (kind.scheduleIn(policy).isPresent()) {
                     all.add(new RecurringJob(
                             kind.label(),
