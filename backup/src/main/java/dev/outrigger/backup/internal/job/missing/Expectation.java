@@ -56,7 +56,11 @@ sealed interface Expectation {
         }
     }
 
-    /** @throws IllegalArgumentException if a value is malformed */
+    /**
+     * Reads what {@link #write} has written.
+     *
+     * @throws IllegalArgumentException if a value is malformed
+     */
     static Expectation read(JsonObject json) {
         String kind = json.string("kind");
         return switch (kind) {
