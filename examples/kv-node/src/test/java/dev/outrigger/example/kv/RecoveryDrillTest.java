@@ -118,13 +118,13 @@ class RecoveryDrillTest {
     }
 
     private static void removeLeftovers(RecoveryDrill drill, NodeProcess node) {
-        await("the rule deletes the restored backup")
-                .until(() -> !ids(backups(node)).contains("tuesday"));
-        assertThat(ids(backups(node))).as("the marker keeps it").contains("monday");
+        String monday = "/api/v1/backups/monday?location=" + LOCATION;
+        assertThat(node.get(monday).body()).contains("\"restore_id\"");
 
         drill.guide().follow("What the lost node leaves behind");
 
-        await().untilAsserted(() -> assertThat(ids(backups(node))).doesNotContain("monday"));
+        assertThat(node.get(monday).body()).doesNotContain("\"restore_id\"");
+        assertThat(ids(backups(node))).as("the restore keeps them for a week").contains("monday", "tuesday");
         await().untilAsserted(
                         () -> assertThat(drill.guide().run("tool list $AT")).doesNotContain("wednesday"));
     }

@@ -110,6 +110,9 @@ final class ReleasedShopTest {
 
         assertThat(admin.send("DELETE", "/api/v1/replacement", "").statusCode()).isEqualTo(204);
         backUp("third");
+        await().untilAsserted(() ->
+                assertThat(admin.get("/api/v1/acknowledgements").body()).contains("shrunk-table"));
+        admin.send("POST", "/api/v1/acknowledgements", "{\"reasons\":[\"shrunk-table\"]}");
         await().untilAsserted(() -> assertThat(admin.backups(sample.location())).containsOnlyKeys("third"));
     }
 
