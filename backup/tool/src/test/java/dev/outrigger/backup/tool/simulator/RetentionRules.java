@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.format.names.HoldName;
 import dev.outrigger.backup.simulator.Violation;
 import dev.outrigger.backup.tool.simulator.Finding.Reason;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +80,9 @@ record RetentionRules(World world) {
         long held = world.hadCopy
                 ? site.holds().stream().mapToLong(HoldName::sequence).max().orElse(0)
                 : 0;
+        List<Backup> verified = site.verified(ofRule);
         List<Backup> surplus = ofRule.stream()
+                .filter(backup -> !verified.contains(backup) || !Collections.disjoint(displacing(node, backup), verified))
                 .filter(backup -> backup.sequence > held && !new RestoreRules(world).allows(node, backup))
                 .filter(backup -> !node.keep.allows(backup, displacing(node, backup), backup.equals(ofRule.get(0))))
                 .toList();

@@ -106,6 +106,15 @@ final class Site {
                 .toList();
     }
 
+    /** Returns those of some backups that have passed a verification. */
+    List<Backup> verified(List<Backup> backups) throws IOException {
+        List<String> names =
+                FileTree.list(directory).stream().map(file -> file.getFileName().toString()).toList();
+        return backups.stream()
+                .filter(backup -> names.stream().anyMatch(name -> name.startsWith(backup.id + "-cluster-verified")))
+                .toList();
+    }
+
     /** Returns the manifests of the backups that exist, by id. */
     Map<String, JsonObject> backups() throws IOException {
         Map<String, JsonObject> backups = new TreeMap<>();

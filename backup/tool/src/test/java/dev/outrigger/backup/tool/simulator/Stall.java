@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool.simulator;
 
+import dev.outrigger.backup.internal.operation.verify.BackupReader;
 import dev.outrigger.backup.spi.Throttle;
 import java.time.Duration;
 
@@ -49,7 +50,7 @@ final class Stall implements Throttle {
 
     @Override
     public synchronized Duration delay(int bytes) {
-        if (passing >= 0 && passing-- == 0) {
+        if (passing >= 0 && !isVerification() && passing-- == 0) {
             stalled = Thread.currentThread();
         }
         if (Thread.currentThread().equals(stalled)) {
@@ -63,6 +64,12 @@ final class Stall implements Throttle {
             return Duration.ofMillis(1);
         }
         return Duration.ZERO;
+    }
+
+    /** The default verification of an incremental policy can run beside any step. */
+    private static boolean isVerification() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith(BackupReader.class.getName())));
     }
 
     private void awaitEndOfHang() {
