@@ -95,9 +95,13 @@ final class Actions {
         node.volume.setAside.noteLive(node.volume);
     }
 
-    /** Makes up to three backups that count for retention. */
     void backUpSeveralTimes(Node node) throws Exception {
-        for (int backups = 1 + choices.next(3); backups > 0 && !node.hasUnfinishedJobs(); backups--) {
+        backUpTimes(node, 1 + choices.next(3));
+    }
+
+    /** Makes backups that count for retention, unless a job is in the way. */
+    void backUpTimes(Node node, int times) throws Exception {
+        for (int backups = times; backups > 0 && !node.hasUnfinishedJobs(); backups--) {
             write(node);
             if (choices.oneIn(2)) {
                 night(node);

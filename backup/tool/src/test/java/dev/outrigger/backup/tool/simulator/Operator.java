@@ -25,13 +25,17 @@ final class Operator {
             Scenarios::passDays,
             Actions::restoreWithTool);
     private static final List<Step> SLIPS = List.of(
-            Slips::resizeTable,
+            Slips::emptyTable,
             Slips::resizeTable,
             Slips::resizeTable,
             Slips::changeRule,
             Slips::changeRule,
             Slips::restoreWrongBackup,
             Slips::forgetSetting);
+
+    /** After a restore, its 7 days hide whether another rule would keep a backup. So most histories begin with a slip. */
+    private static final List<Step> FIRST_SLIPS = List.of(Slips::emptyTable, Slips::changeRule, Slips::forgetSetting);
+
     private static final List<Step> ACCIDENTS = List.of(
             Actions::lose,
             Actions::lose,
@@ -47,6 +51,7 @@ final class Operator {
             StuckRestore::play,
             Scenarios::startCopy,
             Scenarios::startCopy,
+            Scenarios::loseLocation,
             Scenarios::loseLocation);
     private static final List<Step> WHILE_STALLED = List.of(
             Actions::release,
@@ -68,7 +73,7 @@ final class Operator {
             Actions::askTool);
 
     private static final List<Step> WHILE_FOUND =
-            List.of(Acknowledgement::sendAny, Acknowledgement::sendAny, Acknowledgement::sendAny, Scenarios::passDays);
+            List.of(Acknowledgement::sendAny, Acknowledgement::sendAny, Scenarios::passDays, Scenarios::settle);
 
     private final World world;
     private final Choices choices;
@@ -88,9 +93,9 @@ final class Operator {
     }
 
     void play() throws Exception {
-        boolean hasAccidents = !choices.oneIn(3);
-        boolean hasSlips = !choices.oneIn(4);
-        begin(hasAccidents);
+        boolean hasAccidents = !choices.oneIn(4);
+        boolean hasSlips = !choices.oneIn(5);
+        begin(hasAccidents, hasSlips);
         for (int steps = 0; choices.beginStep(steps < STEPS); steps++) {
             Node node = choices.pick(world.nodes);
             actions.write(node);
@@ -100,12 +105,12 @@ final class Operator {
                 choices.pick(WHILE_STALLED).take(actions, node);
             } else if (node.showsNotice() && !choices.oneIn(3)) {
                 choices.pick(WHILE_NOTICED).take(actions, node);
-            } else if (!node.findings.isEmpty() && choices.oneIn(4)) {
-                choices.pick(WHILE_FOUND).take(actions, node);
             } else if (hasAccidents && choices.oneIn(3)) {
                 world.hadAccident = true;
                 choices.pick(ACCIDENTS).take(actions, node);
-            } else if (hasSlips && choices.oneIn(3)) {
+            } else if (!node.findings.isEmpty() && choices.oneIn(3)) {
+                choices.pick(WHILE_FOUND).take(actions, node);
+            } else if (hasSlips && choices.oneIn(4)) {
                 choices.pick(SLIPS).take(actions, node);
             } else {
                 choices.pick(DAILY).take(actions, node);
@@ -114,10 +119,10 @@ final class Operator {
         }
     }
 
-    private void begin(boolean hasAccidents) throws Exception {
+    private void begin(boolean hasAccidents, boolean hasSlips) throws Exception {
         Node first = world.start(World.WRITER, world.newVolume());
         rules.check();
-        if (world.hasLargeTable) {
+        if (choices.oneIn(3)) {
             actions.resize(first, choices.oneIn(3) ? Table.HUGE : Table.LARGE);
         }
         for (int nights = choices.next(4); nights > 0; nights--) {
@@ -128,7 +133,7 @@ final class Operator {
                 rules.check();
             }
         }
-        if (!world.isSigned && choices.oneIn(3)) { // A signed manifest cannot be changed.
+        if (!world.isSigned && choices.oneIn(2)) { // A signed manifest cannot be changed.
             if (hasAccidents && choices.oneIn(2)) {
                 world.hadAccident = true;
                 world.log("lose the disk");
@@ -143,6 +148,10 @@ final class Operator {
             actions.runReplica(first);
         }
         actions.takeSnapshot(world.nodes.get(0));
+        if (hasSlips) {
+            choices.pick(FIRST_SLIPS).take(actions, world.nodes.get(0));
+            rules.check();
+        }
         if (hasAccidents && choices.oneIn(4)) { // After other accidents, a restore seldom adopts backups for certain.
             world.hadAccident = true;
             Scenarios.startCopy(actions, world.nodes.get(0));

@@ -82,7 +82,8 @@ record RetentionRules(World world) {
                 : 0;
         List<Backup> verified = site.verified(ofRule);
         List<Backup> surplus = ofRule.stream()
-                .filter(backup -> !verified.contains(backup) || !Collections.disjoint(displacing(node, backup), verified))
+                .filter(backup ->
+                        !verified.contains(backup) || !Collections.disjoint(displacing(node, backup), verified))
                 .filter(backup -> backup.sequence > held && !new RestoreRules(world).allows(node, backup))
                 .filter(backup -> !node.keep.allows(backup, displacing(node, backup), backup.equals(ofRule.get(0))))
                 .toList();

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool.simulator;
 
+import dev.outrigger.backup.tool.simulator.Finding.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +100,7 @@ final class Scenarios {
             current = actions.world.lastStarted();
         }
         actions.rules.check();
-        if (actions.choices.oneIn(2)) {
+        if (!actions.choices.oneIn(4)) {
             actions.backUpSeveralTimes(current);
         }
         if (actions.choices.oneIn(2)) {
@@ -107,12 +108,24 @@ final class Scenarios {
         }
     }
 
+    /** Acknowledges each finding, and waits out the last restore. Only what the plain rule keeps may stay then. */
+    static void settle(Actions actions, Node node) throws Exception {
+        for (Reason reason :
+                node.findings.stream().map(Finding::reason).distinct().toList()) {
+            Acknowledgement.send(actions, node, reason);
+        }
+        passDays(actions, node, 7);
+    }
+
     /** Lets so many days pass that a restore is still recent, or no longer. That is quicker than as many nights. */
     static void passDays(Actions actions, Node node) throws Exception {
+        passDays(actions, node, actions.choices.pick(List.of(7, 6, 4)));
+    }
+
+    private static void passDays(Actions actions, Node node, int days) throws Exception {
         World world = actions.world;
         if (world.nodes.size() == 1 && !node.hasUnfinishedJobs()) {
-            Duration down =
-                    Duration.ofDays(actions.choices.pick(List.of(7, 7, 6, 4))).plusHours(2);
+            Duration down = Duration.ofDays(days).plusHours(2);
             world.log("leave " + node + " down for " + down.toDays() + " days");
             Volume volume = actions.end(node);
             world.clock.advance(down);

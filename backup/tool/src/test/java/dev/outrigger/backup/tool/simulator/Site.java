@@ -108,8 +108,9 @@ final class Site {
 
     /** Returns those of some backups that have passed a verification. */
     List<Backup> verified(List<Backup> backups) throws IOException {
-        List<String> names =
-                FileTree.list(directory).stream().map(file -> file.getFileName().toString()).toList();
+        List<String> names = FileTree.list(directory).stream()
+                .map(file -> file.getFileName().toString())
+                .toList();
         return backups.stream()
                 .filter(backup -> names.stream().anyMatch(name -> name.startsWith(backup.id + "-cluster-verified")))
                 .toList();

@@ -12,18 +12,20 @@ final class Slips {
 
     private Slips() {}
 
-    /** Lets a client delete or add data. An emptied table is then backed up so often that the plain rule would keep no earlier copy. */
-    static void resizeTable(Actions actions, Node node) throws Exception {
-        if (!actions.world.hasLargeTable) {
-            return;
+    /** Lets a client delete the rows of a large table. So many backups follow that the plain rule keeps no earlier copy. */
+    static void emptyTable(Actions actions, Node node) throws Exception {
+        World world = actions.world;
+        if (node.volume.read().get(world.largeTable).bulk() < Table.LARGE) {
+            actions.resize(node, actions.choices.oneIn(3) ? Table.HUGE : Table.LARGE);
         }
-        boolean isLarge = node.volume.read().get(actions.world.largeTable).bulk() >= Table.LARGE;
-        actions.resize(
-                node,
-                actions.choices.pick(
-                        isLarge
-                                ? List.of(0L, 0L, 0L, Table.SMALL, Table.MEDIUM, Table.LARGE, Table.HUGE)
-                                : List.of(0L, Table.MEDIUM, Table.LARGE, Table.HUGE)));
+        actions.backUpTimes(node, 1);
+        actions.resize(node, 0);
+        actions.backUpTimes(node, 3);
+    }
+
+    /** Lets clients delete or add rows. */
+    static void resizeTable(Actions actions, Node node) throws Exception {
+        actions.resize(node, actions.choices.pick(List.of(0L, Table.SMALL, Table.MEDIUM, Table.LARGE, Table.HUGE)));
         actions.backUpSeveralTimes(node);
     }
 
@@ -66,7 +68,7 @@ final class Slips {
     static void forgetSetting(Actions actions, Node node) throws Exception {
         World world = actions.world;
         Choices choices = actions.choices;
-        Reason reason = world.isSigned && !choices.oneIn(3) ? Reason.MISSING_SIGNING_KEY : Reason.MISSING_SCHEDULE;
+        Reason reason = world.isSigned && !choices.oneIn(4) ? Reason.MISSING_SIGNING_KEY : Reason.MISSING_SCHEDULE;
         boolean needsSchedule = reason == Reason.MISSING_SCHEDULE && node.keep.days() > 0;
         if (node.hasUnfinishedJobs() || world.nodes.size() > 1 || needsSchedule) {
             return;

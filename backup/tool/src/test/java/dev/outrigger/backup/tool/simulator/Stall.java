@@ -69,7 +69,8 @@ final class Stall implements Throttle {
     /** The default verification of an incremental policy can run beside any step. */
     private static boolean isVerification() {
         return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith(BackupReader.class.getName())));
+                .walk(frames ->
+                        frames.anyMatch(frame -> frame.getClassName().startsWith(BackupReader.class.getName())));
     }
 
     private void awaitEndOfHang() {

@@ -51,10 +51,8 @@ final class World {
     final boolean isIncremental;
     final boolean isSigned;
 
-    /** The table whose size changes, if {@link #hasLargeTable}. Some backups have only table {@code a}. */
+    /** The table whose size changes. Some backups have only table {@code a}. */
     final String largeTable;
-
-    final boolean hasLargeTable;
 
     /** Whether the host has declared that this table drains by design. */
     final boolean mayShrink;
@@ -112,10 +110,9 @@ final class World {
             sites.add(new Site(home.resolve(name), clock));
         }
         keep = KeepSettings.choose(choices, allowsSettings());
-        isSigned = choices.oneIn(3);
-        hasLargeTable = choices.next(3) > 0;
+        isSigned = choices.oneIn(2);
         largeTable = choices.pick(List.of("a", "b"));
-        mayShrink = hasLargeTable && choices.oneIn(8);
+        mayShrink = choices.oneIn(10);
         log("at " + sites + ", " + keep + (isIncremental ? ", incremental" : "") + ", wait " + waitMode
                 + (isSigned ? ", signed" : "") + (mayShrink ? ", table " + largeTable + " may shrink" : ""));
     }
