@@ -126,7 +126,7 @@ class EmptyBackupsDisplacedRealOnesTest {
     }
 
     @Test
-    void aHoldThatStaysForAMissingTableKeepsNoOtherBackupForEver() throws Exception {
+    void theLastCopyOfAMissingTableKeepsNoOtherBackupForEver() throws Exception {
         host.node.tables.put("orders", Map.of("0/data/c", "an order"));
         host.start("keep-last=2");
         backUpDaily("with-orders");

@@ -8,6 +8,7 @@ import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.health.ReadinessGate;
@@ -384,6 +385,7 @@ class ForeignBackupsTest {
         host.loseTheDisk();
         host.start();
         host.backUp("empty");
+        node.store().putIfAbsent(new ObjectName("node-1~hold~000000000001"), new byte[0]);
         node.store().setHook(new MemoryStore.Hook() {
             @Override
             public void before(MemoryStore.Operation operation, String name) throws IOException {

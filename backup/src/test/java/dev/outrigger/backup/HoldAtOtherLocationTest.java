@@ -1,9 +1,9 @@
 package dev.outrigger.backup;
 
-import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static dev.outrigger.backup.TestNode.awaitResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.http.Method;
 import dev.outrigger.testing.NeedsUnix;
 import java.nio.file.Path;
@@ -28,13 +28,14 @@ class HoldAtOtherLocationTest {
             host.loseTheDisk();
             host.start();
             backUpToOther(host, "empty");
-            assertThat(host.holds(OTHER)).containsExactly("1");
+            host.node
+                    .store(OTHER)
+                    .putIfAbsent(new ObjectName("node-1~hold~000000000001"), new byte[0]); // As 0.7.0 does.
 
             host.restore("real", "");
             backUpToOther(host, "next");
 
-            assertThat(host.holds(TEST_LOCATION)).doesNotContain("1");
-            assertThat(host.holds(OTHER)).doesNotContain("1");
+            assertThat(host.holds(OTHER)).containsExactly("1~2");
         }
     }
 

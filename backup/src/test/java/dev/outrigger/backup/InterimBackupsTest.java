@@ -2,25 +2,26 @@ package dev.outrigger.backup;
 
 import static dev.outrigger.backup.Operator.AFTER_RESTORE;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.testing.TestFiles;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A disk is lost on 30 December, the replacement makes an empty backup on the 31st, and the restore follows in January. */
 class InterimBackupsTest {
-
-    private static final ObjectName RECORD = new ObjectName("node-1~interim~000000000002~000000000003.json");
 
     @TempDir
     Path directory;
@@ -67,11 +68,10 @@ class InterimBackupsTest {
                 .isEqualTo("completed");
     }
 
-    private void restoreAndLetTheHoldExpire() throws Exception {
+    private void restoreAndBackUp() throws Exception {
         restore("december");
         backUp("january-2", "2027-01-02");
         backUp("january", "2027-01-31");
-        assertThat(host.node.store().list("node-1~hold~", "", 10)).isEmpty();
     }
 
     private void dismiss() {
@@ -81,7 +81,7 @@ class InterimBackupsTest {
 
     @Test
     void theRealAndTheEmptyBackupBothStayAsTheBackupOfDecember() throws Exception {
-        restoreAndLetTheHoldExpire();
+        restoreAndBackUp();
         start();
 
         assertThat(host.operator.listed("retention"))
@@ -93,21 +93,83 @@ class InterimBackupsTest {
         assertThat(host.operator.upkeep()).isEmpty();
     }
 
-    /** Version 0.4.0 leaves both names of a hold if the disk is lost again before the next backup. */
     @Test
-    void theRestoreAfterAnEarlierLossLeavesNoRecordBesideAHoldOfTheSameNumber() throws Exception {
-        host.node.store().putIfAbsent(new ObjectName("node-1~hold~000000000002~000000000002"), new byte[0]);
+    void theStampsAloneTellWhichBackupsMayBeEmpty() throws Exception {
+        restoreAndBackUp();
 
-        host.operator.run("/gc");
+        assertThat(lossRecords()).isEmpty();
+        assertThat(host.node
+                        .stored("empty")
+                        .manifest()
+                        .orElseThrow()
+                        .origin()
+                        .orElseThrow()
+                        .stamp()
+                        .orElseThrow()
+                        .lastBeforeNotice())
+                .contains(2L);
+    }
 
-        assertThat(host.node.store().list("node-1~hold~", "", 10)).hasSize(1);
-        assertThat(host.node.store().list("node-1~interim~", "", 10)).isEmpty();
+    private List<String> lossRecords() throws IOException {
+        return host.node.store().list("node-1~", "", 100).stream()
+                .map(file -> file.name().value())
+                .filter(name -> name.matches(".*~(hold|interim)~.*"))
+                .toList();
+    }
+
+    private void leave(String record) throws IOException {
+        host.node.store().putIfAbsent(new ObjectName(record), new byte[0]);
+    }
+
+    @Test
+    void aRestoreEndsTheHoldOfAnEarlierRelease() throws Exception {
+        leave("node-1~hold~000000000002");
+
+        restoreAndBackUp();
+        host.start(builder ->
+                builder.policy(BackupPolicy.at(TEST_LOCATION).keepMonthly(12).keepYearly(2)));
+
+        assertThat(lossRecords()).containsExactly("node-1~hold~000000000002~000000000003");
+        assertThat(host.backups()).containsOnly("november", "december", "empty", "january");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"hold~000000000002", "hold~000000000002~000000000003", "interim~000000000002~000000000003.json"})
+    void aDismissalReleasesTheRecordOfAnEarlierRelease(String record) throws Exception {
+        leave("node-1~" + record);
+
+        dismiss();
+
+        assertThat(lossRecords()).containsExactly("node-1~interim~000000000002~000000000003~dismissed");
+        assertThat(host.backups()).containsOnly("november", "empty");
+    }
+
+    @Test
+    void aDismissalOutlastsTheDiskThatIsLostBeforeTheNextBackup() throws Exception {
+        dismiss();
+        loseTheDisk();
+
+        restore("empty");
+
+        assertThat(host.node.get("/replacement")).contains("\"replacement\":null");
+    }
+
+    @Test
+    void aDismissalWithoutANoticeSaysNothingOfTheLossOfAnEarlierDisk() throws Exception {
+        restoreAndBackUp();
+        loseTheDisk();
+        restore("january");
+        backUp("february", "2027-02-28");
+
+        dismiss();
+
         assertThat(host.backups()).contains("december");
     }
 
     @Test
     void bothEndWithTheirPeriod() throws Exception {
-        restoreAndLetTheHoldExpire();
+        restoreAndBackUp();
         host.start(builder -> builder.policy(BackupPolicy.at(TEST_LOCATION).keepMonthly(1)));
 
         host.node.clock.advance(AFTER_RESTORE);
@@ -134,7 +196,7 @@ class InterimBackupsTest {
 
     @Test
     void thatAlsoWorksAfterTheRestore() throws Exception {
-        restoreAndLetTheHoldExpire();
+        restoreAndBackUp();
         dismiss();
 
         assertThat(host.backups()).containsOnly("november", "empty", "january");
@@ -142,7 +204,7 @@ class InterimBackupsTest {
 
     @Test
     void theNoticeOfALaterLossSaysNothingOfTheEarlierOneHoweverOftenItIsDismissed() throws Exception {
-        restoreAndLetTheHoldExpire();
+        restoreAndBackUp();
         loseTheDisk();
         backUp("february", "2027-02-01");
         dismiss();
@@ -163,16 +225,19 @@ class InterimBackupsTest {
         assertThat(host.backups()).contains("december", "real-january");
     }
 
-    /** The sample of format version 1. */
     @Test
-    void theRecordHasItsFormatAndKeepsBackupsWhateverItsContent() throws Exception {
-        restoreAndLetTheHoldExpire();
-        assertThat(host.node.store().read(RECORD, 100).orElseThrow())
-                .asString(UTF_8)
-                .isEqualTo("{\"format_version\":1}");
+    void dismissalsOfWhichNoBackupIsLeftAreRemoved() throws Exception {
+        for (int day = 1; day <= 5; day++) {
+            dismiss();
+            loseTheDisk();
+            backUp("january-" + day, "2027-01-0" + day);
+        }
+        dismiss();
 
-        host.node.store().replace(RECORD, "damaged".getBytes(UTF_8));
-        start();
-        assertThat(host.backups()).contains("december");
+        assertThat(lossRecords())
+                .containsExactly(
+                        "node-1~interim~000000000002~000000000003~dismissed",
+                        "node-1~interim~000000000006~000000000007~dismissed",
+                        "node-1~interim~000000000007~000000000008~dismissed");
     }
 }

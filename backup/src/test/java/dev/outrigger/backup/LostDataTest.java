@@ -320,13 +320,9 @@ class LostDataTest {
         Awaitility.await().until(this::isDegraded);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void backupsThatCannotBeReadKeepTheNodeWaitingWithOrWithoutAHold(boolean isHeld) throws Exception {
+    @Test
+    void backupsThatCannotBeReadKeepTheNodeWaiting() throws Exception {
         host.settings = builder -> WAITING.apply(builder).signingKey(new byte[16]);
-        if (!isHeld) {
-            node.store().setHook(StoreHooks.failing(MemoryStore.Operation.REPLACE, "~hold~000000000001"));
-        }
         startOnANewDisk();
         host.eventually(() -> assertThat(reason()).contains("signing key"));
         assertThat(isDegraded()).isTrue();

@@ -198,13 +198,14 @@ class LostShardTest {
 
         restore("n3", "monday", "lower");
         awaitAnswer(NO_NOTICE, ALL);
-        assertThat(records("hold")).containsExactly("2~5");
+
         assertThat(keptBy("n1")).contains("monday");
 
         cluster.clock.advance(AFTER_RESTORE);
         backUp("n2", "real-1", "real-2");
         assertThat(keptBy("n2")).containsExactly("real-2", "real-1");
-        assertThat(records("interim")).containsExactly("2~5");
+        assertThat(records("hold")).isEmpty();
+        assertThat(records("interim")).isEmpty();
     }
 
     @Test
@@ -213,8 +214,7 @@ class LostShardTest {
         loseTheDisks("n3");
         backUp("n1", "empty");
 
-        assertThat(manifest("empty")).contains("\"doubt\":\"new_data\",\"held\":true");
-        assertThat(records("hold")).containsExactly("1");
+        assertThat(manifest("empty")).contains("\"doubt\":\"new_data\"", "\"last_before_notice\":1");
     }
 
     @Test
@@ -223,6 +223,7 @@ class LostShardTest {
         loseTheDisks("n2", "n3");
         awaitAnswer("\"lost_tables\":[\"lower\",\"upper\"]", ALL);
         backUp("n1", "empty");
+        cluster.sharedStore.putIfAbsent(new ObjectName("cluster~hold~000000000001"), new byte[0]); // As 0.7.0 does.
 
         restore("n1", "empty", "lower");
         restore("n1", "real", "upper");
@@ -285,7 +286,7 @@ class LostShardTest {
 
         awaitAnswer("from backup real (", ALL);
         assertThat(keptBy("n1")).contains("real");
-        assertThat(records("hold")).containsExactly("1");
+        assertThat(manifest("empty-1")).contains("\"last_before_notice\":1");
     }
 
     @Test
@@ -351,7 +352,8 @@ class LostShardTest {
 
         awaitAnswer("\"lost_tables\":[\"upper\"]", ALL);
         awaitDecided(ALL);
-        assertThat(records("hold")).containsExactly("1");
+        backUp("n1", "empty");
+        assertThat(manifest("empty")).contains("\"last_before_notice\":1");
     }
 
     @Test
@@ -437,6 +439,27 @@ class LostShardTest {
         cluster.node("n1").start();
 
         awaitAnswer("restore only these tables from backup real (", ALL);
+    }
+
+    /** All shards have moved, so no loss of shards is noticed. */
+    @Test
+    void aClusterThatWasBackedUpWhileItSeemedNewKeepsItsRealBackupAfterAnOlderMemberReturns() throws Exception {
+        backUp("n1", "real");
+        stop("n1");
+        cluster.leaders.putAll(Map.of(0, "n2", 1, "n3", 2, "n2"));
+        cluster.leaders.forEach((shard, leader) -> cluster.replicas.put(shard, Set.of(leader)));
+        loseTheDisks("n2", "n3");
+        backUp("n2", "empty");
+
+        cluster.node("n1").start();
+        awaitAnswer(NO_NOTICE, ALL);
+        backUp("n1", "next-1", "next-2");
+
+        assertThat(keptBy("n1")).containsExactly("next-2", "next-1", "real");
+
+        assertThat(TestNode.responseText(cluster.node("n1").send(Method.DELETE, "/replacement", "")))
+                .startsWith("204");
+        assertThat(keptBy("n1")).containsExactly("next-2", "next-1");
     }
 
     /** The root of this cluster shows the same files as its location, and n2 and n3 first look there after the backup. */

@@ -80,7 +80,7 @@ class ReleasedRecoveryTest {
     private static void assertKnowsTheRestoreOfMonday(ReplaceableNode host) throws Exception {
         host.settings = RetentionSampleWriter::encrypting;
         host.start();
-        host.eventually(() -> assertThat(host.holds(TEST_LOCATION)).containsExactly("1~1"));
+        host.eventually(() -> assertThat(host.foreign(TEST_LOCATION)).isEmpty());
         assertThat(host.note()).isEmpty();
 
         // For another writer, only the restore tells that the data was encrypted.

@@ -101,8 +101,7 @@ class ReleasedRetentionTest {
             host.operator.run("/gc");
             assertThat(host.backups()).containsOnly("november", "december", "empty", "january");
 
-            MemoryStore store = host.node.store();
-            store.delete(store.list("node-1~interim~", "", 1).get(0).name());
+            assertThat(host.node.delete("/replacement")).startsWith("204 ");
             RetentionSampleWriter.startMonthly(host);
             host.operator.run("/gc");
             assertThat(host.backups()).containsOnly("november", "empty", "january");

@@ -155,6 +155,14 @@ final class ReplaceableNode implements AutoCloseable {
                 .toList();
     }
 
+    /** Returns the backups that the node neither remembers making nor has adopted. */
+    List<String> foreign(String location) {
+        return TestNode.json(node.get("/backups?location=" + location)).objects("backups").stream()
+                .filter(backup -> backup.optionalString("retention").orElse("").contains("does not remember making"))
+                .map(backup -> backup.string("backup_id"))
+                .toList();
+    }
+
     /** Returns the numbers of the holds: {@code 1}, or {@code 1~2} after a restore. */
     List<String> holds(String location) throws IOException {
         return node.store(location).list("node-1~hold~", "", 10).stream()

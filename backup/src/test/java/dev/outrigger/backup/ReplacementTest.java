@@ -279,7 +279,7 @@ class ReplacementTest {
     }
 
     @Test
-    void aTableThatOnlyABackupByHandHasDoesNotKeepTheHold() throws Exception {
+    void aTableThatOnlyABackupByHandHasKeepsNoOtherBackup() throws Exception {
         node.tables.put("dropped", Map.of("0/data/d", "delta"));
         awaitResponse(node.send(Method.POST, "/backup", backupRequest("by-hand")));
         node.tables.remove(new TableName("dropped"));
@@ -375,14 +375,13 @@ class ReplacementTest {
     }
 
     @Test
-    void noBackupBeginsWithoutTheHoldButTheNoteComes() throws Exception {
-        node.store().setHook(StoreHooks.failing(MemoryStore.Operation.REPLACE, "~hold~000000000001"));
+    void aNoticeWritesNothingToTheLocation() throws Exception {
+        var before = node.store().list("", "", 100);
         loseTheDisk();
+
         awaitNotice("restore its backup real (");
-        String job = jobIdOf(awaitResponse(node.send(Method.POST, "/backup?wait=0", backupRequest("empty"))));
-        Awaitility.await()
-                .until(() -> node.job(job).optionalString("last_error").isPresent());
-        assertThat(node.store().list("node-1~0", "", 10)).hasSize(1);
+
+        assertThat(node.store().list("", "", 100)).isEqualTo(before);
     }
 
     @Test
@@ -412,7 +411,7 @@ class ReplacementTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{\"format_version\":2}", "{\"format_version\":1,\"since\":\"today\"}"})
-    void aStateThatCannotBeReadCostsNoHold(String content) throws Exception {
+    void aStateThatCannotBeReadCostsNoBackup(String content) throws Exception {
         loseTheDisk();
         backUp("empty-1");
         node.close();

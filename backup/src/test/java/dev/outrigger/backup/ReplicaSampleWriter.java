@@ -89,10 +89,7 @@ final class ReplicaSampleWriter {
     private static void restored(ReplicaCluster members) throws Exception {
         lost(members);
         members.restore("lower");
-        Operator.soon().until(() -> {
-            members.awaitDecided(NO_NOTICE);
-            return hasEntryWith(members, "\"closed\":[\"");
-        });
+        members.awaitDecided(NO_NOTICE);
     }
 
     private static void dismissed(ReplicaCluster members) throws Exception {

@@ -67,7 +67,6 @@ class RestoredByToolTest {
     private void awaitNotice() {
         host.eventually(() -> {
             assertThat(host.note()).contains("restore its backup real (");
-            assertThat(host.holds(TEST_LOCATION)).isNotEmpty();
         });
     }
 
@@ -84,14 +83,14 @@ class RestoredByToolTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void thereIsNoNoticeAndTheHoldExpiresWithTheNextBackupAtEachLoss(boolean wrapsTables) throws Exception {
+    void thereIsNoNoticeAndTheOldBackupExpiresWithTheNextBackupAtEachLoss(boolean wrapsTables) throws Exception {
         host.wrapsTables = wrapsTables;
         host.loseTheDisk();
         ToolRestore restore = host.restoreWithTool("real");
         host.start();
         assertThat(host.marker("orders")).hasContent(restore.restore().value());
         awaitSettled();
-        assertThat(host.holds(TEST_LOCATION)).containsExactly("1~1");
+        assertThat(host.foreign(TEST_LOCATION)).isEmpty();
         assertThat(json(node.get("/backups")).optionalString("restored_at")).isPresent();
 
         host.loseTheDisk();
@@ -100,7 +99,6 @@ class RestoredByToolTest {
         host.backUp("next"); // Before any search has run.
         node.clock.advance(AFTER_RESTORE);
         assertThat(host.kept()).containsExactly("next");
-        assertThat(host.holds(TEST_LOCATION)).isEmpty();
         awaitSettled();
     }
 
@@ -140,11 +138,11 @@ class RestoredByToolTest {
         node.store().setHook(StoreHooks.NONE);
         host.start();
         awaitSettled();
-        assertThat(host.holds(TEST_LOCATION)).containsExactly("1~1");
+        assertThat(host.foreign(TEST_LOCATION)).isEmpty();
     }
 
     @Test
-    void aLocationThatStaysDownDoesNotKeepTheHoldAtAnother() throws Exception {
+    void aLocationThatStaysDownDoesNotKeepTheBackupsAtAnother() throws Exception {
         node.store("s3://bucket").setHook(StoreHooks.failingAlways());
         host.loseTheDisk();
         host.restoreWithTool("real");
@@ -157,7 +155,7 @@ class RestoredByToolTest {
     }
 
     @Test
-    void theHoldsAtOtherLocationsExpireToo() throws Exception {
+    void theBackupsAtOtherLocationsAreAdoptedToo() throws Exception {
         String other = "s3://bucket/other";
         host.settings = builder -> builder.policy(BackupPolicy.at(other).keepLast(1));
         host.restart();
@@ -167,11 +165,11 @@ class RestoredByToolTest {
         host.restoreWithTool("real");
         host.start();
         awaitSettled();
-        assertThat(host.holds(other)).containsExactly("1~1");
+        assertThat(host.foreign(other)).isEmpty();
     }
 
     @Test
-    void aBackupWithTheSameIdAndAnotherTimeKeepsItsHold() throws Exception {
+    void aBackupWithTheSameIdAndAnotherTimeIsNotAdopted() throws Exception {
         host.loseTheDisk();
         host.restoreWithTool("real");
         for (String table : new String[] {"orders", "users"}) {
@@ -181,7 +179,7 @@ class RestoredByToolTest {
         }
         host.start();
         awaitNotice();
-        assertThat(host.holds(TEST_LOCATION)).containsExactly("1");
+        assertThat(host.foreign(TEST_LOCATION)).contains("real");
     }
 
     @Test
@@ -194,7 +192,7 @@ class RestoredByToolTest {
         host.restoreWithTool("real");
         host.start();
         awaitSettled();
-        assertThat(host.holds(TEST_LOCATION)).containsExactly("1~2");
+        assertThat(host.foreign(TEST_LOCATION)).isEmpty();
     }
 
     @Test
@@ -211,7 +209,7 @@ class RestoredByToolTest {
     }
 
     @Test
-    void theBackupOfAnotherWriterReleasesNoHold() throws Exception {
+    void theBackupOfAnotherWriterAdoptsNothing() throws Exception {
         host.settings = builder -> builder.writer("node-2");
         host.restart();
         host.backUp("other");
@@ -220,17 +218,17 @@ class RestoredByToolTest {
         host.restoreWithTool("other");
         host.start();
         awaitNotice();
-        assertThat(host.holds(TEST_LOCATION)).containsExactly("1");
+        assertThat(host.foreign(TEST_LOCATION)).contains("real");
     }
 
     @Test
-    void aBackupThatLacksATableReleasesNoHold() throws Exception {
+    void aBackupThatLacksATableAdoptsNothing() throws Exception {
         host.requestBackup("users", "\"table_names\":[\"users\"]");
         host.loseTheDisk();
         host.restoreWithTool("users");
         host.start();
         awaitNotice();
-        assertThat(host.holds(TEST_LOCATION)).containsExactly("2");
+        assertThat(host.foreign(TEST_LOCATION)).contains("real");
     }
 
     @Test
@@ -239,10 +237,10 @@ class RestoredByToolTest {
         host.restoreWithTool("real", "users");
         host.start();
         awaitNotice();
-        assertThat(host.holds(TEST_LOCATION)).containsExactly("1");
+        assertThat(host.foreign(TEST_LOCATION)).contains("real");
         host.restore("real", ",\"table_names\":[\"orders\"]");
         assertThat(host.note()).isEmpty();
-        assertThat(host.holds(TEST_LOCATION)).containsExactly("1~1");
+        assertThat(host.foreign(TEST_LOCATION)).isEmpty();
     }
 
     @Test
@@ -253,7 +251,7 @@ class RestoredByToolTest {
         host.restoreWithTool("users");
         host.start();
         awaitSettled();
-        assertThat(host.holds(TEST_LOCATION)).containsExactly("2~2");
+        assertThat(host.foreign(TEST_LOCATION)).isEmpty();
     }
 
     @Test
@@ -266,7 +264,7 @@ class RestoredByToolTest {
         host.settings = builder -> builder.signingKey(new byte[16]).acceptUnsigned();
         host.restart();
         awaitSettled();
-        assertThat(host.holds(TEST_LOCATION)).containsExactly("1~2");
+        assertThat(host.foreign(TEST_LOCATION)).isEmpty();
     }
 
     @ParameterizedTest
@@ -365,6 +363,6 @@ class RestoredByToolTest {
                 "whole":true,"recorded":[]}]}""".formatted(time));
         host.start();
         awaitSettled();
-        assertThat(host.holds(TEST_LOCATION)).containsExactly("1~1");
+        assertThat(host.foreign(TEST_LOCATION)).isEmpty();
     }
 }

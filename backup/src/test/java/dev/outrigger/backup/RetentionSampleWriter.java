@@ -92,7 +92,6 @@ final class RetentionSampleWriter {
         backUp(host, "empty", "2026-12-31");
         host.operator.run("/restore", host.operator.restoreRequest("december"));
         backUp(host, "january", "2027-01-02");
-        assertThat(host.node.store().list("node-1~hold~", "", 10)).isEmpty();
     }
 
     static void startMonthly(ConfiguredNode host) throws Exception {

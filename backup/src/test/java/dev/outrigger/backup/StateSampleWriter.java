@@ -119,7 +119,7 @@ final class StateSampleWriter {
     private static void startOnANewDisk(ReplaceableNode host) throws Exception {
         host.loseTheDisk();
         host.start();
-        host.eventually(() -> assertThat(host.holds(TEST_LOCATION)).isNotEmpty());
+        host.eventually(() -> assertThat(host.note()).contains("restore its backup"));
     }
 
     /** The restore stays in the markers, because the node cannot write its lineage. */

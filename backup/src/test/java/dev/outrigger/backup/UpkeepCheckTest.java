@@ -349,7 +349,7 @@ class UpkeepCheckTest {
     }
 
     @Test
-    void theSecondHoldIsNewsUntilTheHoldsAreReleased() throws Exception {
+    void theSecondLossIsNewsUntilTheNoticeIsDismissed() throws Exception {
         start(POLICY);
         operator.backUp("b1");
         loseStateDirectory();

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.node.cluster.ClusterTableBackup;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
@@ -12,6 +13,7 @@ import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import java.util.List;
+import java.util.Optional;
 
 /** Writes a backup. The last attempt removes the files. */
 final class BackupJob extends SimulatedJob {
@@ -19,6 +21,7 @@ final class BackupJob extends SimulatedJob {
     private final BackupRequest request;
     private final Simulation simulation;
     private boolean cancelsAtCommit;
+    private Optional<LineageStamp> stamp = Optional.empty();
     private Boot boot;
     private BackupContext process;
     private CrossAttemptState snapshots;
@@ -71,6 +74,12 @@ final class BackupJob extends SimulatedJob {
                 id,
                 control());
         simulation.lostRecipients().guard(this, store).ifPresent(attempt::guardBy);
+        // A node aborts a backup that spans a restore, so a backup that has begun under a notice stays an interim one.
+        stamp = simulation
+                .losses()
+                .stamp(node.writer.name(), request.tables().isEmpty())
+                .or(() -> stamp);
+        stamp.ifPresent(attempt::stampWith);
         return last
                 ? attempt::abort
                 : () -> {

@@ -1,13 +1,16 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Knows which backups were begun between a lost disk and its restore. Used by one thread at a time. */
 final class Losses {
@@ -29,17 +32,32 @@ final class Losses {
         return !of(writer).isEmpty() && of(writer).lastEntry().getValue() == NOT_RESTORED;
     }
 
-    /** Ends the latest loss, and returns the last sequence number before it. */
-    long restore(WriterName writer, long last) {
+    /** Ends the latest loss. */
+    void restore(WriterName writer, long last) {
         of(writer).put(of(writer).lastKey(), last);
-        return of(writer).lastKey();
     }
 
-    /** Declares the backups of the latest loss real, and those of the losses that still have a hold. */
-    void dismiss(WriterName writer, List<Long> held) {
-        of(writer)
-                .replaceAll((last, restored) ->
-                        held.contains(last) || of(writer).lastKey().equals(last) ? last : restored);
+    /** Returns the stamp of a backup that begins now, if its writer shows a notice. */
+    Optional<LineageStamp> stamp(WriterName writer, boolean ofAllTables) {
+        return open(writer)
+                .max(Long::compare)
+                .map(last -> new LineageStamp(
+                        "1", 1, last, ofAllTables, Doubt.NEW_DATA, false, Optional.of(last), Optional.empty()));
+    }
+
+    private Stream<Long> open(WriterName writer) {
+        return of(writer).entrySet().stream()
+                .filter(loss -> loss.getValue() == NOT_RESTORED)
+                .map(Map.Entry::getKey);
+    }
+
+    /** Declares the backups real from the first loss that was not restored, or else those of the latest. Returns that loss. */
+    Optional<Long> dismiss(WriterName writer) {
+        Optional<Long> first = open(writer)
+                .findFirst()
+                .or(() -> of(writer).descendingKeySet().stream().findFirst());
+        first.ifPresent(from -> of(writer).tailMap(from, true).replaceAll((last, restored) -> last));
+        return first;
     }
 
     /** Tells whether a backup must not displace another one, since a disk was lost between them and not restored yet. */

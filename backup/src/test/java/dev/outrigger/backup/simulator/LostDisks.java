@@ -1,12 +1,9 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.internal.context.BackupContext;
-import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.names.HoldName;
+import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.retention.Holds;
-import dev.outrigger.backup.internal.repository.retention.WriterBackups;
+import dev.outrigger.backup.internal.repository.retention.DataLossRecords;
 import dev.outrigger.backup.store.MemoryStore;
 import java.io.IOException;
 import java.time.DayOfWeek;
@@ -16,7 +13,7 @@ import java.time.ZoneId;
 import java.time.temporal.TemporalAdjuster;
 import java.time.temporal.TemporalAdjusters;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 
 /**
  * All nodes of a writer lose their disks shortly before a day, week, month or year ends, and their replacements make a backup in that same
@@ -55,36 +52,21 @@ record LostDisks(
         backUpAtOnce(node);
         long held = lastSequence(node);
         if (held == before) {
-            return; // The store is unreachable, so no replacement could place its hold either.
+            return; // The store is unreachable, so no replacement could make a backup either.
         }
         for (SimulatedNode member : simulation.members(writer)) {
             simulation.replace(member);
         }
-        Holds.add(repository(node), writer.name(), held);
         checks.calendar().losses().add(writer.name(), held);
         simulation.occur(Fault.LOST_DISKS, writer.name() + " after backup number " + held);
         time.advance(Duration.ofHours(2));
         backUpAtOnce(simulation.members(writer).get(0));
     }
 
-    /** Often the tables are then backed up at once, so that the hold expires. */
+    /** Often the tables are then backed up at once, so that real backups follow the interim ones. */
     private void restore(SimulatedNode node) throws IOException {
-        WriterName writer = node.writer.name();
-        long held = checks.calendar().losses().restore(writer, lastSequence(node));
-        BackupContext context = node.newProcess();
-        simulation.start(node, "record a restore", Deleter.OF_OTHERS, repository -> {
-            try {
-                Holds.read(repository, writer)
-                        .restored(
-                                held,
-                                Set.copyOf(SimulatedActions.TABLES),
-                                new WriterBackups(context, repository, writer).read());
-            } catch (BadManifestException e) {
-                simulation.note("the hold stays: " + e.getMessage());
-            }
-        });
+        checks.calendar().losses().restore(node.writer.name(), lastSequence(node));
         if (choices.oneIn(2)) {
-            simulation.runAtOnce(0);
             time.advance(Duration.ofDays(1));
             backUpAtOnce(node);
             actions.collect(node);
@@ -93,15 +75,18 @@ record LostDisks(
 
     private void dismiss(SimulatedNode node) throws IOException {
         WriterName writer = node.writer.name();
-        List<HoldName> holds = repository(node).records().list(HoldName.class, HoldName.prefix(writer));
-        checks.calendar()
-                .losses()
-                .dismiss(writer, holds.stream().map(HoldName::sequence).toList());
+        Optional<Long> first = checks.calendar().losses().dismiss(writer);
+        if (first.isEmpty()) {
+            return;
+        }
+        List<Long> existing = repository(node).index().entries(writer).stream()
+                .map(WriterIndexEntry::sequence)
+                .toList();
         simulation.start(
                 node,
                 "dismiss the notice",
                 Deleter.OF_OTHERS,
-                repository -> Holds.read(repository, writer).release());
+                repository -> new DataLossRecords(repository, writer).dismiss(first.get(), Optional.empty(), existing));
         simulation.runAtOnce(0);
     }
 

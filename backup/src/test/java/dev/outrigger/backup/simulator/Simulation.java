@@ -160,6 +160,10 @@ final class Simulation {
         return disturbances;
     }
 
+    Losses losses() {
+        return checks.calendar().losses();
+    }
+
     LostRecipients lostRecipients() {
         return lostRecipients;
     }

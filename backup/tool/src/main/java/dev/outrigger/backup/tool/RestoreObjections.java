@@ -70,11 +70,9 @@ final class RestoreObjections {
         return Optional.of(new Objection(
                 ExitCode.NEEDS_ID,
                 "may be empty",
-                subject(backup) + " may be empty, because the node made it after it had lost its disk, and "
-                        + (losses.open().lower(backup.sequence()) == null
-                                ? "before it was restored"
-                                : "no older backup has been restored since")
-                        + ". If the node did have its data then, give the id "
+                subject(backup)
+                        + " may be empty, because the node made it after it had lost its disk, and before it was restored."
+                        + " If the node did have its data then, give the id "
                         + backup.id().clientId()));
     }
 

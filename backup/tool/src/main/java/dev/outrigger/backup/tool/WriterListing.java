@@ -2,9 +2,11 @@ package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.DataFileName;
+import dev.outrigger.backup.internal.format.names.DismissalName;
 import dev.outrigger.backup.internal.format.names.HoldName;
 import dev.outrigger.backup.internal.format.names.InterimRecordName;
 import dev.outrigger.backup.internal.format.names.RepositoryFileName;
+import dev.outrigger.backup.internal.format.names.RepositoryFileName.RecordName;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
@@ -38,8 +40,7 @@ final class WriterListing {
     private final Map<BackupId, Long> index = new HashMap<>();
     private final Set<BackupId> ofOtherWriters = new HashSet<>();
     private final Map<BackupId, List<VerificationRecordName>> results = new HashMap<>();
-    private final List<HoldName> holds = new ArrayList<>();
-    private final List<InterimRecordName> interims = new ArrayList<>();
+    private final List<RecordName> lossRecords = new ArrayList<>();
     private long largestManifestBytes = 1;
 
     private WriterListing(WriterName writer) {
@@ -90,7 +91,7 @@ final class WriterListing {
     }
 
     DataLossHistory losses() {
-        return new DataLossHistory(holds, interims);
+        return new DataLossHistory(lossRecords);
     }
 
     private void add(RepositoryFileName file, long bytes) {
@@ -106,9 +107,11 @@ final class WriterListing {
         } else if (file instanceof VerificationRecordName result) {
             results.computeIfAbsent(result.id(), any -> new ArrayList<>()).add(result);
         } else if (file instanceof HoldName hold && hold.writer().equals(writer)) {
-            holds.add(hold);
+            lossRecords.add(hold);
         } else if (file instanceof InterimRecordName interim && interim.writer().equals(writer)) {
-            interims.add(interim);
+            lossRecords.add(interim);
+        } else if (file instanceof DismissalName dismissal && dismissal.writer().equals(writer)) {
+            lossRecords.add(dismissal);
         }
     }
 }

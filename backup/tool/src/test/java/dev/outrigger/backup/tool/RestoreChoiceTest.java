@@ -257,7 +257,7 @@ class RestoreChoiceTest extends ChoiceTestBase {
             backup("auto-empty-" + i);
         }
 
-        Run run = refused(ExitCode.NEEDS_ID, "auto-empty-7 may be empty", "no older backup has been restored since");
+        Run run = refused(ExitCode.NEEDS_ID, "auto-empty-7 may be empty", "before it was restored");
 
         assertThat(run.err()).contains("give the id auto-empty-7").doesNotContain("auto-empty-2");
         assertThat(restored(follow(run))).isEqualTo("auto-real");

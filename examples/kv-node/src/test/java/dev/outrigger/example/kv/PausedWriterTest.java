@@ -56,8 +56,7 @@ final class PausedWriterTest {
                 debugger.close();
                 NodeJobs.awaitAll(first);
 
-                // The first process may have noticed the backup of its copy.
-                assertThat(location.leftoversOfJobs()).allMatch(name -> name.contains("~hold~"));
+                assertThat(location.leftoversOfJobs()).isEmpty();
                 assertUndamaged(first, location, ID);
             }
         }

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  *     possible number if the node has not looked
  * @param ofAllTables whether all tables of the node were requested
  * @param doubt why the node had a replacement notice, if it had one
- * @param held whether the notice had a hold at this location. Only then can the location show that it was dismissed
+ * @param held whether a release before 0.8.0 had placed a hold for the notice at this location. Its dismissal has removed that hold
+ * @param lastBeforeNotice the sequence number of the last backup from before the notice, if this location has one. This backup displaces none up to it
  * @param restoredAt the time of the latest restore that the data had when the backup began. It outlasts the node's state directory
  */
 public record LineageStamp(
@@ -28,6 +29,7 @@ public record LineageStamp(
         boolean ofAllTables,
         Doubt doubt,
         boolean held,
+        Optional<Long> lastBeforeNotice,
         Optional<Instant> restoredAt) {
 
     private static final Pattern PROCESS = Pattern.compile("[0-9a-f]{1,64}");
@@ -61,6 +63,13 @@ public record LineageStamp(
         }
     }
 
+    /** Returns the stamp of a backup that may have empty shards, which were lost after the backup with a sequence number. */
+    public LineageStamp afterLoss(Optional<Long> lastBefore) {
+        Optional<Long> latest =
+                Stream.concat(lastBeforeNotice.stream(), lastBefore.stream()).max(Long::compare);
+        return new LineageStamp(process, number, seen, ofAllTables, Doubt.NEW_DATA, held, latest, restoredAt);
+    }
+
     void write(JsonWriter json) {
         json.object("stamp", fields -> {
             fields.field("process", process)
@@ -69,6 +78,7 @@ public record LineageStamp(
                     .field("all_tables", ofAllTables)
                     .field("doubt", doubt.label())
                     .field("held", held);
+            lastBeforeNotice.ifPresent(sequence -> fields.field("last_before_notice", sequence));
             restoredAt.ifPresent(time -> fields.field("restored_at", time));
         });
     }
@@ -82,6 +92,7 @@ public record LineageStamp(
                         json.optionalBoolean("all_tables").orElse(false),
                         Doubt.of(json.string("doubt")),
                         json.optionalBoolean("held").orElse(false),
+                        json.optionalLong("last_before_notice").stream().boxed().findFirst(),
                         json.optionalString("restored_at").map(Instant::parse)));
     }
 }

@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of a retention hold: an object without content, {@code {writer}~hold~{sequence}} or {@code {writer}~hold~{sequence}~{restored}}. A node
- * has found backups of its writer, up to a sequence number, that its data has not made. Later backups may be empty, so retention does not count them
- * as copies of the tables in the earlier ones.
+ * The name of a retention hold: an object without content, {@code {writer}~hold~{sequence}} or {@code {writer}~hold~{sequence}~{restored}}. Retention
+ * takes all backups after that sequence number for interim ones, until the tables are restored. Releases before 0.8.0 write one for each
+ * replacement notice. Today only a cluster does, if its notice ends while shards may still be empty.
  *
  * @param writer in the form for file names
  * @param restored the sequence number of the last backup that was begun before the tables were restored; empty until they are

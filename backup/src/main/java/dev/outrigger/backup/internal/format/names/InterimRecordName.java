@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of the record that an expired {@linkplain HoldName hold} leaves: {@code {writer}~interim~{sequence}~{restored}.json}. It
+ * The name of the record that releases before 0.8.0 leave of a {@linkplain HoldName hold}: {@code {writer}~interim~{sequence}~{restored}.json}. It
  * identifies the <em>interim backups</em>, which were begun between a lost disk and its restore, and may be empty.
  *
  * @param writer in the form for file names
@@ -33,7 +33,7 @@ public record InterimRecordName(String writer, long sequence, long restored) imp
                 hold.writer(), hold.sequence(), hold.restored().orElse(Long.MAX_VALUE));
     }
 
-    /** Returns the name prefix of all interim records of a writer. */
+    /** Returns the name prefix of all interim records and {@linkplain DismissalName dismissals} of a writer. */
     public static String prefix(WriterName writer) {
         return writer.encoded() + "~interim~";
     }

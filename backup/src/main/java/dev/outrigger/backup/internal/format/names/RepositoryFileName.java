@@ -23,6 +23,7 @@ public sealed interface RepositoryFileName
                 .or(() -> DroppedTableName.of(name))
                 .or(() -> HoldName.of(name))
                 .or(() -> InterimRecordName.of(name))
+                .or(() -> DismissalName.of(name))
                 .or(() -> KeepRecordName.of(name))
                 .or(() -> TestRestoreRecordName.of(name));
     }
@@ -53,6 +54,7 @@ public sealed interface RepositoryFileName
                     DroppedTableName,
                     HoldName,
                     InterimRecordName,
+                    DismissalName,
                     KeepRecordName,
                     TestRestoreRecordName {}
 

@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
 /** Finds the problems that the files at one location show. Only reads. Used by one thread, once. */
 final class LocationProblemScan {
 
-    /** One hold is normal between the loss of a disk and the restore, and the replacement notice already reports it. */
-    private static final int MAX_HOLDS = 1;
+    /** One loss is normal until the restore, and the replacement notice already reports it. */
+    private static final int MAX_LOSSES = 1;
 
     /** Each of thousands of tables can shrink at once, and a check has room for a few. */
     private static final int MAX_PROBLEMS = 5;
@@ -80,7 +80,7 @@ final class LocationProblemScan {
             backups.forEach(backup -> tables.addAll(backup.tables()));
             findDamage(backups);
             if (hasRule) {
-                findHolds(backups);
+                findRepeatedLosses(backups);
             }
         } catch (BadManifestException e) {
             if (hasRule || hasKnownDamage()) {
@@ -133,14 +133,16 @@ final class LocationProblemScan {
         });
     }
 
-    private void findHolds(List<WriterBackup> backups) {
-        long holds = backups.stream()
-                .flatMap(backup -> backup.hold().stream())
+    private void findRepeatedLosses(List<WriterBackup> backups) {
+        long losses = backups.stream()
+                .sorted(WriterBackup.NEWEST_FIRST)
+                .map(WriterBackup::loss)
+                .takeWhile(Optional::isPresent)
                 .distinct()
                 .count();
-        if (holds > MAX_HOLDS) {
+        if (losses > MAX_LOSSES) {
             found.add(new UpkeepProblem(
-                    "A node with this writer name has started " + holds
+                    "A node with this writer name has started " + losses
                             + " times with a new state directory or with other data, so retention keeps old backups at "
                             + location
                             + " for each of these starts",

@@ -107,7 +107,7 @@ public final class BackupExpiration {
         try {
             rule = reader.read();
             backups = writerBackups.readFor(rule);
-            deletes = !expired(rule, backups).isEmpty() || writerBackups.hasExpiredHold();
+            deletes = !expired(rule, backups).isEmpty();
             if (deletes) {
                 backups = writerBackups.readAfresh();
             }
@@ -128,9 +128,7 @@ public final class BackupExpiration {
         foundForeign = backups.stream().anyMatch(WriterBackup::isForeign);
         newestMember = writerBackups.newestMember();
         writerBackups.removeUnusedEntries();
-        if (deletes) {
-            writerBackups.removeExpiredHolds();
-        }
+
         writerBackups.removeUnusedDeclarations(Set.of());
         List<BackupId> deleted = delete(
                 deletes ? expired(rule, backups) : List.of(),

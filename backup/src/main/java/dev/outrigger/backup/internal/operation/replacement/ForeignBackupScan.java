@@ -10,9 +10,9 @@ import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.StoredManifests.State;
-import dev.outrigger.backup.internal.repository.retention.Holds;
+import dev.outrigger.backup.internal.repository.retention.DataLossHistory;
+import dev.outrigger.backup.internal.repository.retention.DataLossRecords;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,13 +26,12 @@ import java.util.concurrent.locks.ReentrantLock;
  * Compares the backups of the node's writer at one location with the node's present data.
  *
  * <pre>
- *   read the backups ──► foreign ones: notice and hold ──► judge restores ──► adopt ──► none is foreign: the notice ends
+ *   read the backups ──► foreign ones: notice ──► judge restores ──► adopt ──► none is foreign: the notice ends
  * </pre>
  *
  * <p>This class sends the requests, and {@link ScannedBackups} decides. In a cluster, a scan also handles each {@link ShardLoss}.
  *
  * <p>Each step can be repeated, so the next scan continues after a crash or an outage. Safe for use by many threads, of which one at a time scans.
- * Otherwise one could place a hold again after another has recorded the restore in it.
  */
 final class ForeignBackupScan {
 
@@ -45,7 +44,7 @@ final class ForeignBackupScan {
     private final SharedLineage sharedLineage;
     private final RecordedRestoreResolver resolver;
     private final ShardLossDetector detector;
-    private final ShardLossHolds lossHolds;
+    private final ShardLossBackups lossBackups;
     private final Lock lock = new ReentrantLock();
 
     /** Guarded by the lock. */
@@ -71,7 +70,7 @@ final class ForeignBackupScan {
         this.sharedLineage = sharedLineage;
         this.resolver = resolver;
         this.detector = detector;
-        this.lossHolds = new ShardLossHolds(location, onlyRead, context, tracker, sharedLineage);
+        this.lossBackups = new ShardLossBackups(location, onlyRead, context, tracker, sharedLineage);
         this.indexCache = new WriterIndexCache(context.writer());
     }
 
@@ -80,15 +79,15 @@ final class ForeignBackupScan {
         return toRestore;
     }
 
-    ShardLossHolds lossHolds() {
-        return lossHolds;
+    ShardLossBackups lossBackups() {
+        return lossBackups;
     }
 
     /**
      * Scans the location, and returns the writer's backups there, the newest first.
      *
      * @param afresh whether to read all manifests again
-     * @throws IOException if the store fails; foreign backups may have no hold then
+     * @throws IOException if the store fails
      */
     List<BackupEntry> run(BackupRepository repository, boolean afresh) throws IOException {
         try {
@@ -119,12 +118,7 @@ final class ForeignBackupScan {
             return backups.all(); // Other members may have made them.
         }
         tracker.scanBegun(location, backups.all());
-        Optional<IOException> notHeld = Optional.empty();
-        try {
-            notice(repository, backups);
-        } catch (StoreException e) {
-            notHeld = Optional.of(e); // A store that refuses writes must not keep a restored node waiting.
-        }
+        notice(repository, backups);
         if (knowsAll) {
             detector.compare(repository, backups);
         }
@@ -133,10 +127,8 @@ final class ForeignBackupScan {
         if (adoption.isPresent()) {
             adopt(repository, backups, adoption.get(), restored);
             notice(repository, backups);
-        } else if (notHeld.isPresent()) {
-            throw notHeld.get();
         }
-        lossHolds.update(repository, backups);
+        lossBackups.update(repository, backups);
         tracker.scanEnded(location, backups.all());
         return backups.all();
     }
@@ -185,16 +177,7 @@ final class ForeignBackupScan {
         }
         LostNodeBackups lost = LostNodeBackups.read(repository, context.writer(), foreign);
         toRestore = lost.toRestore(repository);
-        NoticeCause cause =
-                backups.noticeCause(foreign, unreadable, lost.needed(any -> true), before.flatMap(NoticeCause::hold));
-        tracker.noticeRaised(cause);
-
-        Optional<Long> hold = backups.holdFor(foreign, unreadable);
-        // One hold protects all later backups. Otherwise a running copy of the node would cause a new hold each night.
-        if (hold.isPresent() && !isOpen(repository, cause.hold())) {
-            Holds.add(repository, context.writer(), hold.get());
-            tracker.holdPlaced(cause, hold.get());
-        }
+        tracker.noticeRaised(backups.noticeCause(foreign, unreadable, lost.needed(any -> true)));
     }
 
     /** Returns the unreadable backups if they predate the node's new data. */
@@ -211,21 +194,20 @@ final class ForeignBackupScan {
                 : List.of();
     }
 
-    private boolean isOpen(BackupRepository repository, Optional<Long> hold) throws IOException {
-        return hold.isPresent()
-                && Holds.read(repository, context.writer()).readOpen().contains(hold.get());
-    }
-
     /** Ends the notice if its backup was deleted, or another member has adopted it. A backup that is merely absent may come back with its mount. */
     private void endIfSettled(BackupRepository repository, ScannedBackups backups, NoticeCause cause)
             throws IOException {
         if (!backups.contains(cause.backup()) && !wasDeleted(repository, cause.backup())) {
             return;
         }
-        Optional<Long> hold = backups.holdEndingWith(cause);
-        if (isOpen(repository, hold)) {
-            Holds.recordRestore(
-                    context, repository, backups.firstHoldEndingWith(cause, hold.orElseThrow()), backups.tables());
+        if (cause.lastBefore().isPresent()) {
+            long loss = cause.lastBefore().get();
+            if (backups.endsByRejoin(cause, DataLossHistory.read(repository, context.writer()))) {
+                // Shards may stay empty, and without a notice no stamp says so.
+                records(repository).hold(loss);
+            } else {
+                records(repository).closeHolds(sequence -> sequence == loss);
+            }
         }
         tracker.noticeEnded(location);
     }
@@ -248,10 +230,10 @@ final class ForeignBackupScan {
             }
             Optional<Long> first = backups.firstHoldClosedBy(restored, adopted);
             if (first.isPresent()) {
-                Holds.recordRestore(context, repository, first.get(), adoption.restored());
+                records(repository).closeHolds(sequence -> sequence >= first.get());
             }
         } else if (!onlyRead) {
-            releaseHolds(repository, backups);
+            recordDismissal(repository, backups);
         }
         tracker.adopted(adoption, adopted);
         sharedLineage.exchange();
@@ -265,12 +247,18 @@ final class ForeignBackupScan {
                 .areBack(adoption.restored(), adoption.wholeAt());
     }
 
-    private void releaseHolds(BackupRepository repository, ScannedBackups backups) throws IOException {
-        Holds holds = Holds.read(repository, context.writer());
-        holds.release();
-        Optional<ScannedBackups.Range> interim = backups.interimAfterDismissal();
-        if (interim.isPresent()) {
-            holds.addInterim(interim.get().first(), interim.get().last());
+    private void recordDismissal(BackupRepository repository, ScannedBackups backups) throws IOException {
+        Optional<Long> loss = backups.firstDismissedLoss(DataLossHistory.read(repository, context.writer()));
+        if (loss.isPresent()) {
+            records(repository)
+                    .dismiss(
+                            loss.get(),
+                            backups.firstInDoubtAfterDismissal(),
+                            backups.all().stream().map(BackupEntry::sequence).toList());
         }
+    }
+
+    private DataLossRecords records(BackupRepository repository) {
+        return new DataLossRecords(repository, context.writer());
     }
 }

@@ -114,26 +114,19 @@ record Lineage(
                 .filter(loss -> !loss.isDismissed())
                 .collect(Collectors.partitioningBy(loss -> loss.tables().contains(table)));
         return ofTable.getOrDefault(true, List.of()).stream()
-                        .allMatch(loss -> sequence <= loss.hold(location).orElse(0L))
+                        .allMatch(loss -> sequence <= loss.lastBefore(location).orElse(0L))
                 && ofTable.getOrDefault(false, List.of()).stream()
-                        .anyMatch(loss -> sequence > loss.hold(location).orElse(Long.MAX_VALUE));
+                        .anyMatch(loss -> sequence > loss.lastBefore(location).orElse(Long.MAX_VALUE));
     }
 
     /** Marks the stamp of a backup as one that may have empty shards, while the notice names a loss. */
     LineageStamp markIfShardsLost(LineageStamp stamp, Location location) {
         List<ShardLoss> open = openLosses();
-        boolean isHeld = stamp.held()
-                || open.stream().anyMatch(loss -> loss.hold(location).isPresent());
         return open.isEmpty()
                 ? stamp
-                : new LineageStamp(
-                        stamp.process(),
-                        stamp.number(),
-                        stamp.seen(),
-                        stamp.ofAllTables(),
-                        Doubt.NEW_DATA,
-                        isHeld,
-                        stamp.restoredAt());
+                : stamp.afterLoss(open.stream()
+                        .flatMap(loss -> loss.lastBefore(location).stream())
+                        .max(Long::compare));
     }
 
     /** Adds losses, or what has become known of them. */

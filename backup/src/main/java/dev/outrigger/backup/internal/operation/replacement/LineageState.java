@@ -133,9 +133,9 @@ record LineageState(
         return withRestores(next);
     }
 
-    /** Returns the sequence number of the hold that the notice has at a location. */
-    Optional<Long> hold(Location location) {
-        return noticeCause(location).flatMap(NoticeCause::hold);
+    /** Returns the sequence number of the last backup at a location from before the notice. */
+    Optional<Long> lastBeforeNotice(Location location) {
+        return noticeCause(location).flatMap(NoticeCause::lastBefore);
     }
 
     Optional<NoticeCause> noticeCause(Location location) {

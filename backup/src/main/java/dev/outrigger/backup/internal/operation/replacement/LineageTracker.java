@@ -30,12 +30,11 @@ import java.util.function.UnaryOperator;
  * <pre>
  *   new directory, emptied ──► new data ──► dismissed, dataRestored, joined, restoreNotFound ──► data is not new
  *
- *   at each location:  no notice ──► noticeRaised ──► holdPlaced ──► dismissed, restoreCompleted ──► adopted ──► no notice
- *                                                         └────────► noticeEnded ──────────────────────────────► no notice
+ *   at each location:  no notice ──► noticeRaised ──► dismissed, restoreCompleted ──► adopted ──► no notice
+ *                                         └────────► noticeEnded ──────────────────────────────► no notice
  *
  *   in a cluster:  new member ──► shardsCompared at each location ──► older member
- *                      └──► shardsLost ──► lossHeld ──► lostTablesRestored ──► lossesClosed
- *                                             └───────► dismissed
+ *                      └──► shardsLost ──► lossLocated ──► lostTablesRestored, dismissed
  * </pre>
  *
  * <p>Only the transitions of this class change the {@link LineageFile}. While the state directory is full, a change holds for this process, and
@@ -179,7 +178,7 @@ public final class LineageTracker implements BackupOwnership {
         }
     }
 
-    /** Notes that the foreign backups of a location have their hold, if there are any. */
+    /** Notes that a location was scanned, so that its foreign backups have raised the notice. */
     void scanEnded(Location location, List<BackupEntry> backups) {
         unscanned.remove(location);
         change(now -> now.withReplacement(replacement -> replacement.withHeld(location))
@@ -205,10 +204,6 @@ public final class LineageTracker implements BackupOwnership {
     void noticeRaised(NoticeCause cause) {
         change(now -> now.withNoticeCause(cause)
                 .withReplacement(replacement -> replacement.withClear(cause.location(), false)));
-    }
-
-    void holdPlaced(NoticeCause cause, long sequence) {
-        change(now -> now.withNoticeCause(cause.withHold(sequence)));
     }
 
     /** Ends the notice of a location whose foreign backups were deleted, or adopted by another member. */
@@ -359,18 +354,12 @@ public final class LineageTracker implements BackupOwnership {
         });
     }
 
-    void lossHeld(ShardLoss loss, Location location, long sequence) {
-        changeLineage(lineage -> lineage.withLosses(List.of(loss.withHold(location, sequence))));
+    void lossLocated(ShardLoss loss, Location location, long sequence) {
+        changeLineage(lineage -> lineage.withLosses(List.of(loss.withLastBefore(location, sequence))));
     }
 
     void lostTablesRestored(Set<TableName> tables) {
         changeLineage(lineage -> lineage.withOpenLosses(loss -> loss.withRestored(tables)));
-    }
-
-    /** Notes that the holds of some losses at a location have recorded the restore. */
-    void lossesClosed(List<ShardLoss> losses, Location location) {
-        changeLineage(lineage -> lineage.withLosses(
-                losses.stream().map(loss -> loss.withClosed(location)).toList()));
     }
 
     /** Stores the state, unless that is done. */

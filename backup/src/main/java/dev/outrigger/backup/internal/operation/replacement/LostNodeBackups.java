@@ -7,7 +7,6 @@ import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.retention.DataLossHistory;
 import dev.outrigger.backup.internal.repository.retention.DroppedTables;
-import dev.outrigger.backup.internal.repository.retention.Holds;
 import dev.outrigger.backup.internal.repository.retention.LastKnownTables;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
@@ -39,7 +38,7 @@ final class LostNodeBackups {
             throws IOException {
         return new LostNodeBackups(
                 backups.stream().sorted(WriterIndexCache.NEWEST_FIRST).toList(),
-                Holds.read(repository, writer).readLosses(),
+                DataLossHistory.read(repository, writer),
                 DroppedTables.declared(repository, writer));
     }
 

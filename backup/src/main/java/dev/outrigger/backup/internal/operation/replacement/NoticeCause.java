@@ -15,14 +15,15 @@ import java.util.Optional;
  * @param time of that backup
  * @param isOlder whether a foreign backup there is older than the node's new data. Only such a backup makes a node wait
  * @param needed what a restore from any location must bring back
- * @param hold the sequence number of the hold that the node has placed for this notice cause
+ * @param lastBefore the sequence number of the writer's last backup there when the notice was raised, for the stamps of later ones
  */
 record NoticeCause(
-        Location location, BackupId backup, Instant time, boolean isOlder, LostNodeTables needed, Optional<Long> hold) {
-
-    NoticeCause withHold(long sequence) {
-        return new NoticeCause(location, backup, time, isOlder, needed, Optional.of(sequence));
-    }
+        Location location,
+        BackupId backup,
+        Instant time,
+        boolean isOlder,
+        LostNodeTables needed,
+        Optional<Long> lastBefore) {
 
     void write(JsonWriter json) {
         json.field("location", location.toString())
@@ -31,7 +32,7 @@ record NoticeCause(
                 .field("older", isOlder)
                 .strings("tables", JsonSets.sorted(needed.tables()))
                 .field("tables_at", needed.time())
-                .anyField("hold", hold.orElse(null));
+                .anyField("hold", lastBefore.orElse(null));
     }
 
     static NoticeCause read(JsonObject json) {

@@ -12,14 +12,13 @@ import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.operation.catalog.EntryStatus;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.retention.Holds;
+import dev.outrigger.backup.internal.repository.retention.DataLossHistory;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
@@ -45,20 +44,20 @@ record PreexistingBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own,
                     backup.hasAllTables() ? Integer.MAX_VALUE : backup.tables().size())
             .thenComparing(BETTER);
 
-    /** A group of backups with the same writer and hold, of which the notice names the best. It is not a series of incremental backups. */
-    private record WriterAndHold(Optional<WriterName> writer, Optional<Long> hold) {}
+    /** A group of backups with the same writer and loss, of which the notice names the best. It is not a series of incremental backups. */
+    private record WriterAndLoss(Optional<WriterName> writer, Optional<Long> loss) {}
 
-    /** Reads all pages of the list, and keeps at most two backups of each writer and hold. */
+    /** Reads all pages of the list, and keeps at most two backups of each writer and loss. */
     static PreexistingBackups find(
             ReplacementSearch.Catalog catalog,
             BackupRepository repository,
             BackupContext context,
             LineageTracker tracker)
             throws IOException, RejectedRequestException {
-        Map<WriterAndHold, BackupEntry> best = new HashMap<>();
-        Map<WriterAndHold, BackupEntry> widest = new HashMap<>();
-        Map<WriterName, NavigableSet<Long>> holds = new HashMap<>();
-        Set<WriterAndHold> older = new HashSet<>();
+        Map<WriterAndLoss, BackupEntry> best = new HashMap<>();
+        Map<WriterAndLoss, BackupEntry> widest = new HashMap<>();
+        Map<WriterName, DataLossHistory> losses = new HashMap<>();
+        Set<WriterAndLoss> older = new HashSet<>();
         Optional<BackupEntry> own = Optional.empty();
         int unreadable = 0;
         boolean complete = true;
@@ -79,13 +78,13 @@ record PreexistingBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own,
                     own = own.or(
                             () -> Optional.of(backup).filter(tracker::isOlder).filter(tracker::isForeign));
                 } else if (backup.status() != EntryStatus.DAMAGED) {
-                    if (writer.isPresent() && !holds.containsKey(writer.get())) {
-                        holds.put(
-                                writer.get(),
-                                Holds.read(repository, writer.get()).readOpen());
+                    if (writer.isPresent() && !losses.containsKey(writer.get())) {
+                        losses.put(writer.get(), DataLossHistory.read(repository, writer.get()));
                     }
-                    WriterAndHold series = new WriterAndHold(
-                            writer, writer.map(holds::get).map(held -> held.ceiling(backup.sequence())));
+                    WriterAndLoss series = new WriterAndLoss(
+                            writer,
+                            writer.map(losses::get)
+                                    .flatMap(history -> history.loss(backup.sequence(), backup.stamp())));
                     if (tracker.isOlder(backup)) {
                         older.add(series);
                     }
@@ -96,8 +95,16 @@ record PreexistingBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own,
             complete &= page.complete();
             cursor = page.next();
         } while (cursor.isPresent());
+        older.removeIf(series -> wasRestored(series, best));
         best.keySet().retainAll(older);
         return new PreexistingBackups(named(best, widest), own, unreadable, complete);
+    }
+
+    /** Tells whether a real backup has followed the interim backups of a loss. */
+    private static boolean wasRestored(WriterAndLoss series, Map<WriterAndLoss, BackupEntry> best) {
+        BackupEntry real = best.get(new WriterAndLoss(series.writer(), Optional.empty()));
+        return real != null
+                && series.loss().filter(loss -> loss < real.sequence()).isPresent();
     }
 
     /** Tells whether a node has written a shard of a backup. Backups of the first release have no writer, but their shards name a node. */
@@ -113,7 +120,7 @@ record PreexistingBackups(List<BackupEntry> ofOthers, Optional<BackupEntry> own,
 
     /** Returns the best backup of each group, and also the one with the most tables if it has tables that the best one lacks. */
     private static List<BackupEntry> named(
-            Map<WriterAndHold, BackupEntry> best, Map<WriterAndHold, BackupEntry> widest) {
+            Map<WriterAndLoss, BackupEntry> best, Map<WriterAndLoss, BackupEntry> widest) {
         widest.entrySet()
                 .removeIf(wide -> !best.containsKey(wide.getKey())
                         || Set.copyOf(best.get(wide.getKey()).tables())

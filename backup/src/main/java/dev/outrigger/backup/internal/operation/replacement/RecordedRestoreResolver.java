@@ -7,8 +7,8 @@ import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.replacement.RecordedRestore.Status;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.retention.DataLossHistory;
 import dev.outrigger.backup.internal.repository.retention.DroppedTables;
-import dev.outrigger.backup.internal.repository.retention.Holds;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
@@ -62,10 +62,10 @@ final class RecordedRestoreResolver {
         if (restored.isEmpty()) {
             return List.of();
         }
-        // Without a notice, a hold is one that an earlier release has left.
+        // Without a notice, only a hold tells that data may be lost.
         NavigableSet<Long> holds =
                 tracker.state().noticeCauses().isEmpty() && !tracker.state().hasNotice()
-                        ? Holds.read(repository, writer).readOpen()
+                        ? DataLossHistory.read(repository, writer).openHolds()
                         : new TreeSet<>();
         endShardLosses(repository, restored);
         Predicate<BackupEntry> isLost = backup -> tracker.isForeign(backup) || holds.ceiling(backup.sequence()) != null;

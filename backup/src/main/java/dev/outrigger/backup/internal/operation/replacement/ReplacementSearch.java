@@ -299,7 +299,7 @@ public final class ReplacementSearch {
                 try {
                     replacement.scan(repository, false);
                 } finally {
-                    // List even if the store refuses the hold, since the notice must tell what cannot be read.
+                    // List even if the store refuses a write, since the notice must tell what cannot be read.
                     if (state().isPresent() && !Thread.currentThread().isInterrupted()) {
                         listAll(repository);
                     }

@@ -122,13 +122,13 @@ public final class ReplacementService {
     /** Returns the backups that have the tables with lost shards. Does not block. */
     List<SuggestedBackup> toRestoreLostShards() {
         return scans.values().stream()
-                .flatMap(scan -> scan.lossHolds().toRestore().stream())
+                .flatMap(scan -> scan.lossBackups().toRestore().stream())
                 .toList();
     }
 
     /** Tells whether the losses of shards have changed since the last scan of a location. Does not block. */
     boolean haveLossesChanged(Location location) {
-        return requireNonNull(scans.get(location)).lossHolds().isDue();
+        return requireNonNull(scans.get(location)).lossBackups().isDue();
     }
 
     /** Sets the listener that is called when the notice or the progress of a search may have changed. Any thread may call it. */
@@ -143,7 +143,7 @@ public final class ReplacementService {
     /**
      * Returns the stamp for an attempt at a backup. It is stored first, so that the backup does not count as foreign after a crash.
      *
-     * @throws IOException if foreign backups have no hold yet, or the stamp cannot be stored; no backup must begin then
+     * @throws IOException if the location cannot be scanned, or the stamp cannot be stored; no backup must begin then
      */
     public LineageStamp beforeBackup(BackupRepository repository, boolean ofAllTables) throws IOException {
         List<BackupEntry> backups = scan(repository, false);
@@ -171,7 +171,8 @@ public final class ReplacementService {
                 seen,
                 ofAllTables,
                 tracker.doubt(),
-                tracker.state().hold(location).isPresent(),
+                false,
+                tracker.state().lastBeforeNotice(location),
                 tracker.state().lineage().restoreTimes().latest());
         tracker.stamped(stamp);
         return stamp;
@@ -212,10 +213,10 @@ public final class ReplacementService {
     }
 
     /**
-     * Called before this member writes shards to a backup. If they may have been lost, raises the notice and places its hold first.
+     * Called before this member writes shards to a backup. If they may have been lost, raises the notice first, and tells the other members.
      *
-     * @throws IOException if the location fails, so that the hold may be missing
-     * @throws BackupConflictException if it is unknown whether the shards were lost
+     * @throws IOException if the location fails
+     * @throws BackupConflictException if it is unknown whether the shards were lost, or the other members cannot learn that
      */
     public void beforeShards(BackupRepository repository, TableName table, List<Integer> shards)
             throws IOException, BackupConflictException {
@@ -224,8 +225,14 @@ public final class ReplacementService {
             scan(repository, false);
             detector.decide(location, table, shards);
         }
-        if (tracker.state().lineage().shardLosses().stream().anyMatch(loss -> loss.lacksHold(location))) {
+        if (tracker.state().lineage().shardLosses().stream().anyMatch(loss -> loss.needsScan(location))) {
             scan(repository, false);
+        }
+        // The coordinator must know of the loss when it commits, since only the stamp tells that shards may be empty.
+        if (!tracker.state().lineage().openLosses().isEmpty() && !sharedLineage.share()) {
+            throw new BackupConflictException(
+                    "This member cannot record in the plan store that shards were lost, so the backup would hide that they may be empty."
+                            + " Repeat the request when the cluster is healthy.");
         }
         tracker.shardsWritten();
     }
@@ -237,10 +244,7 @@ public final class ReplacementService {
                 scan(repository, true);
             }
         } catch (IOException e) {
-            LOG.debug(
-                    "The next search for older backups reads {} again",
-                    repository.location(),
-                    e); // The cleanup may make room for the hold.
+            LOG.debug("The next search for older backups reads {} again", repository.location(), e);
         }
     }
 
@@ -313,7 +317,7 @@ public final class ReplacementService {
     }
 
     /**
-     * Adopts the backups that the node's writer has now, releases all its holds, and ends the notice.
+     * Adopts the backups that the node's writer has now, declares its interim backups real, and ends the notice.
      *
      * <p>At a location that had no foreign backups, the backup tool still suspects the newest backup to be empty until
      * the node has made another one.
@@ -322,7 +326,7 @@ public final class ReplacementService {
      *     Also if the plan store of a cluster hangs; nothing changes then
      */
     public void dismiss() throws IOException {
-        // The operator may have read the notice of another member. Without that, this one would release the holds and
+        // The operator may have read the notice of another member. Without that, this one would adopt the backups and
         // leave the notice.
         if (!sharedLineage.followWithin(DISMISSAL_PATIENCE)) {
             throw new ExplainedException(

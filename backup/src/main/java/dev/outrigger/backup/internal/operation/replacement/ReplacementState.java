@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param since when the node started with new data; in a cluster, when the first member did
  * @param backedUp whether a backup was begun since then
- * @param held the locations at which the older backups of the own writer have a hold, if there are any
+ * @param held the locations that were scanned for older backups of the own writer
  * @param clear the locations that have no older backup
  * @param restored the last backup of which tables were restored
  */

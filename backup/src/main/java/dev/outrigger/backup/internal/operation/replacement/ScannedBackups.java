@@ -1,10 +1,12 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
 import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
+import dev.outrigger.backup.internal.repository.retention.DataLossHistory;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import java.time.Instant;
@@ -28,9 +30,6 @@ final class ScannedBackups {
     private final List<BackupEntry> newestFirst;
     private final LineageTracker tracker;
 
-    /** The sequence numbers of the first and the last of some backups. */
-    record Range(long first, long last) {}
-
     ScannedBackups(Location location, boolean onlyRead, List<BackupEntry> newestFirst, LineageTracker tracker) {
         this.location = location;
         this.onlyRead = onlyRead;
@@ -46,17 +45,13 @@ final class ScannedBackups {
         return newestFirst.stream().anyMatch(backup -> backup.id().equals(id));
     }
 
-    Set<TableName> tables() {
-        return newestFirst.stream().flatMap(backup -> backup.tables().stream()).collect(Collectors.toSet());
-    }
-
     /** Returns 0 if there is no backup. */
     long lastSequence() {
         return newestFirst.stream().mapToLong(BackupEntry::sequence).max().orElse(0);
     }
 
     /**
-     * Returns the sequence number of the last backup before a loss, or 0. A member that has lost a shard places the hold before it writes that shard,
+     * Returns the sequence number of the last backup before a loss, or 0. A member that has lost a shard finds this number before it writes that shard,
      * so a later backup exists only if two locations are names of one place.
      */
     long lastSequenceBefore(ShardLoss loss) {
@@ -67,10 +62,11 @@ final class ScannedBackups {
                 .orElse(0);
     }
 
-    /** Returns the backups that the holds of some losses protect, each reduced to the tables that are still missing. */
+    /** Returns the backups from before some losses, each reduced to the tables that are still missing. */
     List<BackupEntry> before(List<ShardLoss> losses) {
-        long last =
-                losses.stream().flatMap(loss -> loss.hold(location).stream()).reduce(0L, Math::max);
+        long last = losses.stream()
+                .flatMap(loss -> loss.lastBefore(location).stream())
+                .reduce(0L, Math::max);
         Set<TableName> missing =
                 losses.stream().flatMap(loss -> loss.missing().stream()).collect(Collectors.toSet());
         return newestFirst.stream()
@@ -116,15 +112,16 @@ final class ScannedBackups {
      *
      * @param unreadable the older backups whose manifest cannot be read, the oldest first
      */
-    NoticeCause noticeCause(
-            List<BackupEntry> foreign, List<WriterIndexEntry> unreadable, LostNodeTables needed, Optional<Long> hold) {
+    NoticeCause noticeCause(List<BackupEntry> foreign, List<WriterIndexEntry> unreadable, LostNodeTables needed) {
+        // The first number stays. Otherwise a running copy of the node would cause a new loss each night.
+        Optional<Long> lastBefore = tracker.state().lastBeforeNotice(location).or(() -> lastOf(foreign, unreadable));
         if (foreign.isEmpty()) {
             BackupId newest = unreadable.get(unreadable.size() - 1).id();
-            return new NoticeCause(location, newest, Instant.EPOCH, true, LostNodeTables.NONE, hold);
+            return new NoticeCause(location, newest, Instant.EPOCH, true, LostNodeTables.NONE, lastBefore);
         }
         BackupEntry newest = foreign.get(0);
         return new NoticeCause(
-                location, newest.id(), newest.time(), !unreadable.isEmpty() || isAnyOlder(foreign), needed, hold);
+                location, newest.id(), newest.time(), !unreadable.isEmpty() || isAnyOlder(foreign), needed, lastBefore);
     }
 
     private boolean isAnyOlder(List<BackupEntry> foreign) {
@@ -138,8 +135,7 @@ final class ScannedBackups {
                 .isPresent();
     }
 
-    /** Returns the sequence number of the hold that protects the backups of a notice. Empty if none can be placed. */
-    Optional<Long> holdFor(List<BackupEntry> foreign, List<WriterIndexEntry> unreadable) {
+    private Optional<Long> lastOf(List<BackupEntry> foreign, List<WriterIndexEntry> unreadable) {
         return Stream.concat(
                         foreign.stream().map(BackupEntry::sequence),
                         unreadable.stream().map(WriterIndexEntry::sequence))
@@ -147,7 +143,7 @@ final class ScannedBackups {
                 .filter(last -> !onlyRead && last > 0);
     }
 
-    /** Tells whether a restore from another location has adopted the backups of a notice. Its adoption here needs the notice to close the hold. */
+    /** Tells whether a restore from another location has adopted the backups of a notice. The notice ends with that adoption. */
     boolean awaitsAdoption(NoticeCause cause) {
         return contains(cause.backup())
                 && tracker.state()
@@ -156,22 +152,18 @@ final class ScannedBackups {
                         .isPresent();
     }
 
-    /** Returns the hold that ends with a notice whose backups are no longer foreign. */
-    Optional<Long> holdEndingWith(NoticeCause cause) {
-        // Keep the hold if an older member has rejoined a cluster that seemed new, since later backups may be empty.
-        boolean stays = contains(cause.backup())
-                && cause.isOlder()
-                && newestFirst.stream().anyMatch(ScannedBackups::hasDoubt);
-        return cause.hold().filter(any -> !stays);
-    }
-
-    /** Returns the first hold to close with that of a notice. The node that made deleted backups has placed one too, on backups of this data. */
-    long firstHoldEndingWith(NoticeCause cause, long hold) {
-        boolean wasDeleted = !contains(cause.backup());
-        return newestFirst.stream()
-                .filter(backup -> wasDeleted && backup.stamp().isPresent())
-                .mapToLong(BackupEntry::sequence)
-                .reduce(hold, Math::min);
+    /** Tells whether a notice ends only because an older member has rejoined a cluster that seemed new, and has made backups meanwhile. */
+    boolean endsByRejoin(NoticeCause cause, DataLossHistory losses) {
+        Lineage lineage = tracker.state().lineage();
+        boolean isNotRestored = newestFirst.stream()
+                .filter(backup -> backup.id().equals(cause.backup()))
+                .anyMatch(backup -> backup.stamp().filter(lineage::hasMade).isPresent()
+                        || !lineage.restoreTimes().anyFollows(backup.time()));
+        return cause.isOlder()
+                && isNotRestored
+                && newestFirst.stream()
+                        .flatMap(backup -> losses.loss(backup.sequence(), backup.stamp()).stream())
+                        .anyMatch(loss -> loss >= cause.lastBefore().orElseThrow());
     }
 
     /** @param restored the backups at this location whose restore causes the adoption, if this scan has evaluated that restore */
@@ -186,7 +178,7 @@ final class ScannedBackups {
     /** Returns the first hold that a restore closes. An earlier one stays, since its backups are not known to have the same data. */
     Optional<Long> firstHoldClosedBy(List<BackupEntry> restored, List<BackupEntry> adopted) {
         return Stream.of(
-                        tracker.state().hold(location).stream(),
+                        tracker.state().lastBeforeNotice(location).stream(),
                         restored.stream().map(BackupEntry::sequence),
                         adopted.stream()
                                 .filter(backup -> !hasDoubt(backup))
@@ -198,20 +190,52 @@ final class ScannedBackups {
     }
 
     /**
-     * Returns the backups that stay interim ones after a dismissal, which confirms only this node's data. These are the later backups that a copy
-     * of the node has made under its own replacement notice.
+     * Returns the first loss whose interim backups a dismissal declares real. It concerns the losses that no real backup has followed, and the
+     * latest one if this data knows it. An earlier loss that was restored stays in doubt.
      */
-    Optional<Range> interimAfterDismissal() {
+    Optional<Long> firstDismissedLoss(DataLossHistory losses) {
+        LineageState state = tracker.state();
+        List<LineageStamp> stamps =
+                newestFirst.stream().flatMap(backup -> backup.stamp().stream()).toList();
+        Optional<Long> latestKnown = Stream.of(
+                        stamps.stream()
+                                .filter(state.lineage()::hasMade)
+                                .flatMap(stamp -> stamp.lastBeforeNotice().stream()),
+                        state.lineage().shardLosses().stream().flatMap(loss -> loss.lastBefore(location).stream()),
+                        losses.recordedLosses())
+                .flatMap(Function.identity())
+                .max(Comparator.naturalOrder());
+        long latest = Stream.of(
+                        stamps.stream().flatMap(stamp -> stamp.lastBeforeNotice().stream()),
+                        state.lastBeforeNotice(location).stream(),
+                        losses.dismissedLosses())
+                .flatMap(Function.identity())
+                .reduce(0L, Math::max);
+        return Stream.of(
+                        latestKnown.filter(known -> known >= latest).stream(),
+                        state.lastBeforeNotice(location).stream(),
+                        losses.openHolds().stream(),
+                        newestFirst.stream()
+                                .map(backup -> losses.loss(backup.sequence(), backup.stamp()))
+                                .takeWhile(Optional::isPresent)
+                                .flatMap(Optional::stream))
+                .flatMap(Function.identity())
+                .min(Comparator.naturalOrder());
+    }
+
+    /**
+     * Returns the first backup that stays an interim one after a dismissal, which confirms only this node's data. A copy of the node has made it
+     * under its own replacement notice, after the last backup of this node.
+     */
+    Optional<Long> firstInDoubtAfterDismissal() {
         Lineage lineage = tracker.state().lineage();
         Predicate<BackupEntry> isOwn = backup -> lineage.standing(backup.stamp(), backup.time(), false) == Standing.OWN;
-        List<BackupEntry> later = newestFirst.stream()
+        return newestFirst.stream()
                 .takeWhile(isOwn.negate())
                 .filter(ScannedBackups::hasDoubt)
-                .toList();
-        return later.isEmpty() || newestFirst.stream().noneMatch(isOwn)
-                ? Optional.empty()
-                : Optional.of(new Range(
-                        later.get(later.size() - 1).sequence(), later.get(0).sequence()));
+                .map(BackupEntry::sequence)
+                .min(Comparator.naturalOrder())
+                .filter(any -> newestFirst.stream().anyMatch(isOwn));
     }
 
     private static boolean hasDoubt(BackupEntry backup) {

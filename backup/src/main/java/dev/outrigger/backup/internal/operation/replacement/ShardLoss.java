@@ -22,16 +22,14 @@ import java.util.stream.Stream;
  * @param time when a member noticed the loss. It also identifies the loss
  * @param tables the tables of these shards
  * @param restored those that were restored since, from a backup that was made without a notice
- * @param holds for each location, the sequence number of the hold on the backups from before the loss; 0 if it needs none
- * @param closed the locations whose hold has recorded the restore
+ * @param lastBackups for each location, the sequence number of the last backup from before the loss; 0 if it has none
  */
 record ShardLoss(
         Instant time,
         Set<TableName> tables,
         Set<TableName> restored,
         boolean isDismissed,
-        Map<Location, Long> holds,
-        Set<Location> closed) {
+        Map<Location, Long> lastBackups) {
 
     /** How many losses are remembered after their end, so that a member which was down cannot bring their notice back. */
     private static final int MAX_ENDED = 20;
@@ -40,12 +38,11 @@ record ShardLoss(
         time = time.truncatedTo(ChronoUnit.MILLIS); // As it is stored, so that the copies of the members are equal.
         tables = Set.copyOf(tables);
         restored = Set.copyOf(restored);
-        holds = Map.copyOf(holds);
-        closed = Set.copyOf(closed);
+        lastBackups = Map.copyOf(lastBackups);
     }
 
     static ShardLoss of(Instant time, Set<TableName> tables) {
-        return new ShardLoss(time, tables, Set.of(), false, Map.of(), Set.of());
+        return new ShardLoss(time, tables, Set.of(), false, Map.of());
     }
 
     /** Returns the tables that the notice names. */
@@ -59,34 +56,26 @@ record ShardLoss(
         return !isDismissed && !restored.containsAll(tables);
     }
 
-    boolean lacksHold(Location location) {
-        return isOpen() && !holds.containsKey(location);
+    /** Tells whether no member has looked yet for the last backup from before the loss. */
+    boolean needsScan(Location location) {
+        return isOpen() && !lastBackups.containsKey(location);
     }
 
-    Optional<Long> hold(Location location) {
-        return Optional.ofNullable(holds.get(location)).filter(sequence -> sequence > 0);
-    }
-
-    /** Returns the hold that has yet to record the restore. A dismissal releases all holds instead. */
-    Optional<Long> holdToClose(Location location) {
-        return hold(location).filter(any -> !isOpen() && !isDismissed && !closed.contains(location));
+    Optional<Long> lastBefore(Location location) {
+        return Optional.ofNullable(lastBackups.get(location)).filter(sequence -> sequence > 0);
     }
 
     ShardLoss withRestored(Set<TableName> back) {
         Set<TableName> lost = tables.stream().filter(back::contains).collect(Collectors.toSet());
-        return new ShardLoss(time, tables, union(restored, lost), isDismissed, holds, closed);
+        return new ShardLoss(time, tables, union(restored, lost), isDismissed, lastBackups);
     }
 
     ShardLoss dismissed() {
-        return new ShardLoss(time, tables, restored, true, holds, closed);
+        return new ShardLoss(time, tables, restored, true, lastBackups);
     }
 
-    ShardLoss withHold(Location location, long sequence) {
-        return merge(new ShardLoss(time, tables, restored, isDismissed, Map.of(location, sequence), closed));
-    }
-
-    ShardLoss withClosed(Location location) {
-        return new ShardLoss(time, tables, restored, isDismissed, holds, union(closed, Set.of(location)));
+    ShardLoss withLastBefore(Location location, long sequence) {
+        return merge(new ShardLoss(time, tables, restored, isDismissed, Map.of(location, sequence)));
     }
 
     /** Returns the losses of two members, the oldest first. */
@@ -100,15 +89,14 @@ record ShardLoss(
     }
 
     private ShardLoss merge(ShardLoss other) {
-        Map<Location, Long> allHolds = new HashMap<>(holds);
-        other.holds.forEach((location, sequence) -> allHolds.merge(location, sequence, Math::min));
+        Map<Location, Long> allLast = new HashMap<>(lastBackups);
+        other.lastBackups.forEach((location, sequence) -> allLast.merge(location, sequence, Math::min));
         return new ShardLoss(
                 time,
                 union(tables, other.tables),
                 union(restored, other.restored),
                 isDismissed || other.isDismissed,
-                allHolds,
-                union(closed, other.closed));
+                allLast);
     }
 
     private static <T> Set<T> union(Set<T> some, Set<T> others) {
@@ -119,9 +107,8 @@ record ShardLoss(
         json.field("time", time)
                 .strings("tables", JsonSets.sorted(tables))
                 .strings("restored", JsonSets.sorted(restored))
-                .field("dismissed", isDismissed)
-                .strings("closed", JsonSets.sorted(closed));
-        JsonSets.writeSequences(json, "holds", holds);
+                .field("dismissed", isDismissed);
+        JsonSets.writeSequences(json, "holds", lastBackups);
     }
 
     static ShardLoss read(JsonObject json) {
@@ -130,7 +117,6 @@ record ShardLoss(
                 JsonSets.parse(json, "tables", TableName::new),
                 JsonSets.parse(json, "restored", TableName::new),
                 json.optionalBoolean("dismissed").orElse(false),
-                JsonSets.parseSequences(json, "holds"),
-                JsonSets.parse(json, "closed", Location::parse));
+                JsonSets.parseSequences(json, "holds"));
     }
 }

@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BinaryOperator;
 
 /**
  * The backup policies of all locations. Only the {@link JobRestrictions} change.
@@ -142,9 +141,9 @@ public record ConfiguredPolicies(List<BackupPolicy> policies, boolean pauseSet, 
     /** Returns the longest time for which a restore keeps the earlier backups at any location. */
     public Duration longestRestoreProtection() {
         return policies.stream()
-                .flatMap(policy -> RetentionRule.schedule(policy).stream())
-                .map(schedule -> schedule.ageOfLast(1).longest().multipliedBy(2))
-                .reduce(Duration.ofDays(7), BinaryOperator.maxBy(Comparator.naturalOrder()));
+                .map(RestoreProtection::period)
+                .max(Comparator.naturalOrder())
+                .orElse(RestoreProtection.MIN_PERIOD);
     }
 
     /** Returns the locations that have a policy. */

@@ -19,12 +19,6 @@ public sealed interface KeepReason {
     /** The backup has a table from before immutable files changed. */
     record BeforeChange(CopyBeforeChange copy) implements KeepReason {}
 
-    /** The backup stays for a reason that counts only the backups of its hold. */
-    record Held(KeepReason reason) implements KeepReason {}
-
-    /** The backup is the newest good one, or may be if its damage is not certain. */
-    record LastGoodBackup(boolean certain) implements KeepReason {}
-
     /**
      * The calendar of the rule keeps the backup.
      *
@@ -95,6 +89,10 @@ public sealed interface KeepReason {
     /** @param restore the time of the first restore that has followed the backup */
     record BeforeRestore(Instant restore, Duration period) implements Safeguard {}
 
-    /** The backup stays if the interim backups of a loss do not count. */
-    record WithoutInterim(KeepReason reason) implements KeepReason {}
+    /**
+     * The backup stays if the interim backups of a loss do not count.
+     *
+     * @param isLatest whether no real backup has followed them
+     */
+    record WithoutInterim(KeepReason reason, boolean isLatest) implements KeepReason {}
 }

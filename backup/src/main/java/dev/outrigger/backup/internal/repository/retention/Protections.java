@@ -6,9 +6,7 @@ import dev.outrigger.backup.internal.repository.retention.KeepReason.AmongForeig
 import dev.outrigger.backup.internal.repository.retention.KeepReason.BeforeChange;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.BeforeNotice;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Calendar;
-import dev.outrigger.backup.internal.repository.retention.KeepReason.Held;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.LastCopy;
-import dev.outrigger.backup.internal.repository.retention.KeepReason.LastGoodBackup;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.NoRule;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Recent;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Young;
@@ -38,7 +36,6 @@ final class Protections {
         return firstOf(List.of(
                 ofOtherRules(rule, newestFirst),
                 beforeChange(newestFirst),
-                held(newestFirst),
                 calendar(rule, ofRule, id -> Optional.ofNullable(recent.containsKey(id) ? null : lastCopies.get(id))),
                 recent,
                 lastCopies,
@@ -51,7 +48,6 @@ final class Protections {
                 newestFirst.stream().collect(Collectors.partitioningBy(WriterBackup::isForeign));
         return firstOf(List.of(
                 beforeChange(newestFirst),
-                held(newestFirst),
                 wrap(LastCopies.among(foreign.getOrDefault(true, List.of())), AmongForeign::new),
                 LastCopies.among(foreign.getOrDefault(false, List.of()))));
     }
@@ -62,27 +58,6 @@ final class Protections {
 
     private static Map<BackupId, KeepReason> beforeChange(List<WriterBackup> backups) {
         return each(backups, backup -> backup.copyBeforeChange().map(BeforeChange::new));
-    }
-
-    /** The backups of each hold count by themselves, and the newest good one of them stays. */
-    private static Map<BackupId, KeepReason> held(List<WriterBackup> newestFirst) {
-        Map<BackupId, KeepReason> reasons = new HashMap<>();
-        for (List<WriterBackup> held : newestFirst.stream()
-                .filter(backup -> backup.hold().isPresent())
-                .collect(Collectors.groupingBy(WriterBackup::hold))
-                .values()) {
-            List<WriterBackup> good =
-                    held.stream().filter(backup -> !backup.isDamaged()).limit(1).toList();
-            List<WriterBackup> possiblyGood = held.stream()
-                    .takeWhile(WriterBackup::isDamaged)
-                    .filter(backup -> backup.damagedTables().isEmpty())
-                    .toList();
-            reasons.putAll(firstOf(List.of(
-                    each(good, any -> Optional.of(new LastGoodBackup(true))),
-                    LastCopies.among(held),
-                    each(possiblyGood, any -> Optional.of(new LastGoodBackup(false))))));
-        }
-        return wrap(reasons, Held::new);
     }
 
     private static Map<BackupId, KeepReason> calendar(

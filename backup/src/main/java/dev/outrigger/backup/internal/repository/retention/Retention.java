@@ -109,7 +109,8 @@ public final class Retention {
                     .filter(backup -> backup.loss().filter(own -> own >= loss).isEmpty())
                     .toList();
             if (!others.stream().allMatch(backup -> kept.containsKey(backup.id()))) {
-                run.apply(others).forEach((id, reason) -> kept.putIfAbsent(id, new WithoutInterim(reason)));
+                boolean isLatest = !others.contains(newestFirst.get(0));
+                run.apply(others).forEach((id, reason) -> kept.putIfAbsent(id, new WithoutInterim(reason, isLatest)));
             }
         }
         return kept;

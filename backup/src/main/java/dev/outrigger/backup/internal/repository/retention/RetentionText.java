@@ -12,9 +12,7 @@ import dev.outrigger.backup.internal.repository.retention.KeepReason.BeforeResto
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Calendar;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.EarlierRule;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Foreign;
-import dev.outrigger.backup.internal.repository.retention.KeepReason.Held;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.LastCopy;
-import dev.outrigger.backup.internal.repository.retention.KeepReason.LastGoodBackup;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.NoRule;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Recent;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Safeguard;
@@ -74,10 +72,6 @@ public record RetentionText(LibraryNames names, Location location) {
             return (before.copy().certain() ? "it has" : "it may have")
                     + " the earlier content of immutable files of table "
                     + before.copy().table() + " that have changed";
-        } else if (reason instanceof Held held) {
-            return clause(held.reason()) + " from before a replacement notice, and later backups may be empty";
-        } else if (reason instanceof LastGoodBackup last) {
-            return (last.certain() ? "it is" : "it may be") + " the last good backup";
         } else if (reason instanceof Calendar calendar) {
             return calendar.periods()
                     + calendar.lastCopy().map(copy -> "; " + clause(copy)).orElse("");
@@ -175,13 +169,10 @@ public record RetentionText(LibraryNames names, Location location) {
                     + "notice is dismissed with " + dismissal() + ", or ends with a restore";
         } else if (reason instanceof BeforeChange) {
             return ". It stays until you remove their records, which " + request("GET", "/changed-files") + " lists";
-        } else if (reason instanceof Held) {
-            return ". It stays until the tables of these older backups are restored from them and backed up again, or until "
-                    + dismissal();
-        } else if (reason instanceof Safeguarded safeguarded) {
-            return safeguarded.all().stream().map(this::advice).distinct().collect(Collectors.joining());
         } else if (reason instanceof WithoutInterim without) {
-            return advice(without.reason());
+            return without.isLatest()
+                    ? ". It stays until the tables are restored and backed up again, or until " + dismissal()
+                    : advice(without.reason());
         } else if (reason instanceof Calendar calendar) {
             return calendar.lastCopy().map(this::advice).orElse("");
         } else if (reason instanceof LastCopy copy) {

@@ -4,8 +4,6 @@ import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.format.names.HoldName;
-import dev.outrigger.backup.internal.format.names.InterimRecordName;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.spi.TableName;
@@ -24,8 +22,7 @@ import java.util.Set;
  * @param damagedTables the tables that have a damaged file; empty if not all damage is known or certain
  * @param suspect whether its series has damage, and no verification has passed it. It may have the damaged piece, and no result that says so
  * @param storedAt when the store received the manifest, if the rule needs that
- * @param hold the sequence number of the first {@linkplain HoldName hold} that includes the backup
- * @param loss if it is an {@linkplain InterimRecordName interim backup}, the sequence number of the last backup before that loss of a disk
+ * @param loss if it is an {@linkplain DataLossHistory interim backup}, the sequence number of the last backup before that loss of a disk
  * @param copyBeforeChange present if a change record keeps the backup
  * @param standing whether it belongs to the present data of the node
  */
@@ -36,7 +33,6 @@ public record WriterBackup(
         Optional<Set<TableName>> damagedTables,
         boolean suspect,
         Optional<Instant> storedAt,
-        Optional<Long> hold,
         Optional<Long> loss,
         Optional<CopyBeforeChange> copyBeforeChange,
         Standing standing) {
@@ -55,33 +51,23 @@ public record WriterBackup(
                 damagedTables,
                 suspect,
                 storedAt,
-                hold,
                 loss,
                 copyBeforeChange,
                 standing);
     }
 
-    WriterBackup withHold(Optional<Long> first, Optional<Long> latestLoss) {
+    WriterBackup withLoss(Optional<Long> latestLoss) {
         return new WriterBackup(
-                contents,
-                sizes,
-                checks,
-                damagedTables,
-                suspect,
-                storedAt,
-                first,
-                latestLoss,
-                copyBeforeChange,
-                standing);
+                contents, sizes, checks, damagedTables, suspect, storedAt, latestLoss, copyBeforeChange, standing);
     }
 
     WriterBackup withCopyBeforeChange(Optional<CopyBeforeChange> copy) {
-        return new WriterBackup(contents, sizes, checks, damagedTables, suspect, storedAt, hold, loss, copy, standing);
+        return new WriterBackup(contents, sizes, checks, damagedTables, suspect, storedAt, loss, copy, standing);
     }
 
     WriterBackup withStanding(Standing other) {
         return new WriterBackup(
-                contents, sizes, checks, damagedTables, suspect, storedAt, hold, loss, copyBeforeChange, other);
+                contents, sizes, checks, damagedTables, suspect, storedAt, loss, copyBeforeChange, other);
     }
 
     public BackupId id() {

@@ -7,7 +7,6 @@ import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.ChangeRecordName;
-import dev.outrigger.backup.internal.format.names.InterimRecordName;
 import dev.outrigger.backup.internal.format.names.RepositoryFileName.ManifestName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
@@ -72,9 +71,7 @@ public final class WriterBackups {
 
     private Optional<DroppedTables> dropped = Optional.empty();
 
-    private Optional<Holds> holds = Optional.empty();
-
-    private List<InterimRecordName> interims = List.of();
+    private DataLossHistory losses = DataLossHistory.NONE;
 
     private List<ChangeRecordName> changes = List.of();
 
@@ -135,8 +132,8 @@ public final class WriterBackups {
         dropped = Optional.of(DroppedTables.read(repository, writer, any -> true));
         List<WriterIndexEntry> entries = index.entries(writer);
         Set<BackupId> ids = entries.stream().map(WriterIndexEntry::id).collect(Collectors.toSet());
-        // The holds are read after the index, since a hold is written before the first entry above it.
-        repository.requests().all(this::readHolds, () -> results = verifications.of(ids));
+        // The losses are read after the index, since a hold concerns the backups that follow it.
+        repository.requests().all(this::readLosses, () -> results = verifications.of(ids));
         Function<BackupId, ManifestBatchReader.Entry> versions = manifests.listById(ids);
         listed = entries.stream()
                 .map(entry -> new Listed(entry, versions.apply(entry.id())))
@@ -259,7 +256,7 @@ public final class WriterBackups {
         dropped = Optional.of(DroppedTables.read(repository, writer, name -> tables.contains(name.table())));
         results = knownResults;
         if (rule.isPresent()) {
-            readHolds();
+            readLosses();
             readChanges();
         }
         for (WriterIndexEntry entry : entries) {
@@ -275,10 +272,8 @@ public final class WriterBackups {
                 .collect(Collectors.toMap(Map.Entry::getKey, decision -> text.describe(decision.getValue())));
     }
 
-    private void readHolds() throws IOException {
-        Holds read = Holds.read(repository, writer);
-        holds = Optional.of(read);
-        interims = read.readLosses().interims();
+    private void readLosses() throws IOException {
+        losses = DataLossHistory.read(repository, writer);
     }
 
     /** Lists the change records, which {@link #known} then applies. A deletion repeats this after it has written its markers. */
@@ -295,13 +290,14 @@ public final class WriterBackups {
             ownership.refresh();
         }
         boolean hasForeign = hasForeign(ownership);
-        List<WriterBackup> known = backups.stream()
+        return backups.stream()
                 .map(backup -> backup.withStanding(ownership.of(
                         backup.contents().stamp(), backup.contents().time(), hasForeign)))
                 .map(backup -> backup.withCopyBeforeChange(Optional.ofNullable(sound.get(backup.id()))))
                 .map(dropped.orElseThrow()::removeFrom)
+                .map(backup -> backup.withLoss(
+                        losses.loss(backup.sequence(), backup.contents().stamp())))
                 .toList();
-        return holds.map(read -> read.applyTo(known, interims)).orElse(known);
     }
 
     private boolean hasForeign(BackupOwnership ownership) {
@@ -424,7 +420,6 @@ public final class WriterBackups {
                 summary.storedAt(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(),
                 BackupOwnership.Standing.OWN));
     }
 
@@ -445,15 +440,6 @@ public final class WriterBackups {
         if (dropped.isPresent()) {
             dropped.get().removeUnused(existing);
         }
-    }
-
-    public boolean hasExpiredHold() {
-        return holds.orElseThrow().anyExpired(known());
-    }
-
-    /** Removes the holds whose tables were restored and backed up again. */
-    public void removeExpiredHolds() throws IOException {
-        holds.orElseThrow().removeExpired(known());
     }
 
     /** Removes the index entries of backups that did not exist when they were read, unless they are being written or exist by now. */

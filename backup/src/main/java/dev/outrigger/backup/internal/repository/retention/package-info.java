@@ -10,10 +10,8 @@
  * add no further generations, since each finds its own included. An operator who removes generations must first give every member the right values.
  *
  * <p><b>Interim backups.</b> The decision runs once with all backups, and once for each loss without the interim backups of that loss and
- * of later ones. A rule reads the holds after the index, and the interim records after the holds. A new hold replaces the records and
- * restored holds that have its first number, which occurs if a disk is lost again before the next backup. A hold gains no second number
- * if it protects a table that was not restored. If that table was already missing from the last complete scheduled backup, the restore
- * writes the interim record at once. From that record, the backup tool learns that later backups are real.
+ * of later ones. A backup says in its own stamp that it is an interim one, so no rule can see it without knowing that. A dismissal record that a
+ * rule misses only lets it keep more.
  */
 @NullMarked
 package dev.outrigger.backup.internal.repository.retention;

@@ -28,7 +28,8 @@ class LineageTest {
     Path directory;
 
     private static LineageStamp stamp(int process, long number) {
-        return new LineageStamp(Integer.toHexString(process), number, 0, true, Doubt.NONE, false, Optional.empty());
+        return new LineageStamp(
+                Integer.toHexString(process), number, 0, true, Doubt.NONE, false, Optional.empty(), Optional.empty());
     }
 
     private static Standing standing(Lineage lineage, int process, long number) {
@@ -121,7 +122,8 @@ class LineageTest {
 
         LineageState state = migrate(sample);
 
-        assertKeepsAllOf(sample);
+        // The holds themselves tell whether they are closed.
+        assertKeepsAllOf(sample.replace("\"closed\":[],", ""));
         assertThat(state.lineage().openLosses())
                 .flatExtracting(ShardLoss::missing)
                 .containsExactly(new TableName("orders"));

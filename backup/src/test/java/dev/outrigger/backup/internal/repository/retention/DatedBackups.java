@@ -57,7 +57,6 @@ final class DatedBackups {
                 Optional.of(stored),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(),
                 BackupOwnership.Standing.OWN);
     }
 

@@ -67,11 +67,10 @@ class RetentionTest {
                     damaged.startsWith("*") ? Optional.empty() : Optional.of(damagedTables(word, damaged, tables)),
                     false,
                     Optional.empty(),
-                    LongStream.rangeClosed(sequence, words.size())
+                    LongStream.range(1, sequence)
                             .filter(last -> words.get((int) last - 1).endsWith(";"))
                             .boxed()
-                            .findFirst(),
-                    Optional.empty(),
+                            .max(Long::compare),
                     Optional.empty(),
                     BackupOwnership.Standing.OWN));
         }
@@ -123,7 +122,7 @@ class RetentionTest {
                 "1    | ab ab+?          | ''        | enough newer ones of the rule are necessary",
                 "1    | ab+ ab ab+? ab   | 1 2       | a copy without a rule is a copy",
                 "1    | ab ab; ab ab     | 1 3       | backups after a hold are no copies of those in it",
-                "1    | ab ab!; ab ab    | 2 3       | the last good one of a hold stays",
+                "1    | ab ab!; ab ab    | 3         | the last good one of a hold stays",
                 "1    | ab+ ab; ab+ ab   | ''        | and the last verified one",
                 "1    | ab a; ab ab      | 3         | and the last copy of each table",
                 "1    | ab; ab ab; ab ab | 2 4       | each hold counts by itself",

@@ -210,7 +210,8 @@ class SeriesTest {
                 "shard-0-users",
                 new StoreFullException("full", Location.parse("s3://bucket/full"), null));
         BackupAttempt partial = location.attempt(full, "node-1", "b3");
-        partial.stampWith(new LineageStamp("a", 1, 2, true, LineageStamp.Doubt.NONE, false, Optional.empty()));
+        partial.stampWith(
+                new LineageStamp("a", 1, 2, true, LineageStamp.Doubt.NONE, false, Optional.empty(), Optional.empty()));
         assertThat(partial.run().status()).isEqualTo("partial");
 
         location.attempt(location.store, "node-1", "b4", "users").run();

@@ -110,9 +110,9 @@ class LostVolumesTest {
         }
 
         loseVolume();
-        assertThat(init(10)).contains("no older backup has been restored since", "To restore real");
+        assertThat(init(10)).contains("before it was restored", "To restore real");
         init(0, "real");
-        run(node -> await().until(() -> files(".*~hold~\\d+").isEmpty()));
+        run(node -> {});
 
         loseVolume();
         assertThat(init(10)).contains("before it was restored", "To restore real");
@@ -141,7 +141,6 @@ class LostVolumesTest {
         loseVolume();
         init(0);
         assertThat(file("users")).hasContent("second");
-        assertThat(files(".*~hold~\\d+")).as("the hold on the dropped table").hasSize(1);
     }
 
     @ParameterizedTest
@@ -156,14 +155,14 @@ class LostVolumesTest {
         runScheduled(this::awaitScheduledBackup);
         loseVolume();
         init(0);
-        run(node -> await().until(() -> !files(".*~(hold|interim)~\\d+~.*").isEmpty()));
+        run(node -> {});
 
         loseVolume();
         write("users", "");
         runScheduled(this::awaitScheduledBackup);
 
         loseVolume();
-        assertThat(init(10)).contains("may be empty", "no older backup has been restored since");
+        assertThat(init(10)).contains("may be empty", "before it was restored");
     }
 
     @Test

@@ -4,18 +4,18 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.retention.Holds;
+import dev.outrigger.backup.internal.repository.retention.DataLossRecords;
 import dev.outrigger.backup.store.Location;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * Protects the backups from before each {@link ShardLoss} at one location, and finds those that the notice names. Any member may take any step,
+ * Finds the backups from before each {@link ShardLoss} at one location, and those of them that the notice names. Any member may take any step,
  * and each step can be repeated. Only a {@link ForeignBackupScan} updates it; the queries do not block.
  */
-final class ShardLossHolds {
+final class ShardLossBackups {
 
     private final Location location;
     private final boolean onlyRead;
@@ -28,7 +28,7 @@ final class ShardLossHolds {
     /** The losses as they were after the last update. */
     private volatile List<ShardLoss> updatedFor = List.of();
 
-    ShardLossHolds(
+    ShardLossBackups(
             Location location,
             boolean onlyRead,
             BackupContext context,
@@ -55,15 +55,18 @@ final class ShardLossHolds {
     }
 
     void update(BackupRepository repository, ScannedBackups backups) throws IOException {
-        if (!unheld().isEmpty() || !toClose().isEmpty()) {
+        if (!unscanned().isEmpty()) {
             sharedLineage.share(); // Another member may have taken the step.
-            place(repository, backups);
-            close(repository, backups);
+            unscanned()
+                    .forEach(loss ->
+                            tracker.lossLocated(loss, location, onlyRead ? 0 : backups.lastSequenceBefore(loss)));
         }
         List<ShardLoss> losses = losses();
         if (!losses.equals(updatedFor)) {
             sharedLineage.share();
+            closeHolds(repository, losses);
         }
+
         List<BackupEntry> earlier =
                 backups.before(losses.stream().filter(ShardLoss::isOpen).toList());
         toRestore = earlier.isEmpty()
@@ -83,37 +86,18 @@ final class ShardLossHolds {
                 : suggested;
     }
 
-    private List<ShardLoss> unheld() {
-        return losses().stream().filter(loss -> loss.lacksHold(location)).toList();
+    private List<ShardLoss> unscanned() {
+        return losses().stream().filter(loss -> loss.needsScan(location)).toList();
     }
 
-    private void place(BackupRepository repository, ScannedBackups backups) throws IOException {
-        for (ShardLoss loss : unheld()) {
-            long last = onlyRead ? 0 : backups.lastSequenceBefore(loss);
-            if (last > 0) {
-                Holds.add(repository, context.writer(), last);
-            }
-            tracker.lossHeld(loss, location, last);
-        }
-    }
-
-    /** Waits for the end of the whole notice, since closing a hold closes the later ones too. */
-    private List<ShardLoss> toClose() {
-        LineageState state = tracker.state();
-        return state.lineage().shardLosses().stream()
-                .filter(loss -> loss.holdToClose(location).isPresent() && !state.hasNotice())
-                .toList();
-    }
-
-    private void close(BackupRepository repository, ScannedBackups backups) throws IOException {
-        List<ShardLoss> restored = toClose();
-        Optional<Long> first = restored.stream()
-                .flatMap(loss -> loss.holdToClose(location).stream())
-                .min(Comparator.naturalOrder());
-        if (first.isPresent()) {
-            // The tables that were not restored have never been lost.
-            Holds.recordRestore(context, repository, first.get(), backups.tables());
-            tracker.lossesClosed(restored, location);
+    /** Ends the holds on the backups from before losses that are restored. A dismissal ends all holds instead. */
+    private void closeHolds(BackupRepository repository, List<ShardLoss> losses) throws IOException {
+        Set<Long> restored = losses.stream()
+                .filter(loss -> !loss.isDismissed())
+                .flatMap(loss -> loss.lastBefore(location).stream())
+                .collect(Collectors.toSet());
+        if (!restored.isEmpty() && losses.stream().noneMatch(ShardLoss::isOpen)) {
+            new DataLossRecords(repository, context.writer()).closeHolds(restored::contains);
         }
     }
 }
