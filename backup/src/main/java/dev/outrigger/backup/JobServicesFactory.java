@@ -18,9 +18,12 @@ import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreReadinessGate;
 import dev.outrigger.backup.internal.job.RestoreTask;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
+import dev.outrigger.backup.internal.job.missing.JobHistory;
 import dev.outrigger.backup.internal.job.missing.MissingItems;
 import dev.outrigger.backup.internal.job.missing.WatchedSettings;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
+import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
 import dev.outrigger.backup.internal.node.JobStateStores;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.operation.replacement.EmptiedDataDetector;
@@ -169,7 +172,17 @@ final class JobServicesFactory {
                 backup,
                 policies.locations(),
                 watched,
-                queue);
+                jobHistory(queue));
+    }
+
+    private static JobHistory jobHistory(TaskQueue queue) {
+        List<Location> planned = queue.tasks(BackupScheduler.TYPE)
+                .filter(task -> !task.state().isFinal())
+                .flatMap(task -> ScheduledJob.of(task).stream())
+                .filter(job -> job.kind() == ScheduledJob.Kind.BACKUP)
+                .map(ScheduledJob::location)
+                .toList();
+        return new JobHistory(planned, queue.tasks(BackupTask.TYPE).toList());
     }
 
     private static OutageTracker outageTracker(BackupsBuilder settings, BackupContext backup) {

@@ -1,12 +1,8 @@
 package dev.outrigger.backup.internal.job.missing;
 
 import dev.outrigger.backup.internal.format.names.WriterName;
-import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.missing.Expectation.Backup;
 import dev.outrigger.backup.internal.job.missing.Expectations.State;
-import dev.outrigger.backup.internal.job.queue.TaskQueue;
-import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
-import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.task.Task;
@@ -14,19 +10,18 @@ import dev.outrigger.task.TaskState;
 import java.util.List;
 import java.util.Optional;
 
-/** Derives expectations from the records of jobs, for a node that has stored none: it was upgraded, or a location has just got its policy. */
-record JobHistory(TaskQueue queue) {
+/**
+ * Derives expectations from the records of jobs, for a node that has stored none: it was upgraded, or a location has just got its policy.
+ *
+ * @param planned the locations where the last process has planned a backup
+ * @param backups the jobs of backups, the newest first
+ */
+public record JobHistory(List<Location> planned, List<Task> backups) {
 
-    /** Returns the schedules whose next backup the last process has planned. */
     Expectations schedules(String member) {
         Expectations found = Expectations.NONE;
-        for (Task task : queue.tasks(BackupScheduler.TYPE).toList()) {
-            Optional<ScheduledJob> job = ScheduledJob.of(task)
-                    .filter(planned -> planned.kind() == ScheduledJob.Kind.BACKUP
-                            && !task.state().isFinal());
-            if (job.isPresent()) {
-                found = found.with(new Expectation.Schedule(member, job.get().location()), State.PRESENT);
-            }
+        for (Location location : planned) {
+            found = found.with(new Expectation.Schedule(member, location), State.PRESENT);
         }
         return found;
     }
@@ -44,9 +39,9 @@ record JobHistory(TaskQueue queue) {
     }
 
     private Optional<Backup> lastBackup(Location location, WriterName writer) {
-        return queue.tasks(BackupTask.TYPE)
+        return backups.stream()
                 .filter(job -> job.state() == TaskState.COMPLETED
-                        && BackupTask.locationOf(job).equals(Optional.of(location)))
+                        && BackupRequest.decode(job.payload()).location().equals(location))
                 .findFirst()
                 .map(job -> {
                     BackupRequest request = BackupRequest.decode(job.payload());

@@ -9,7 +9,6 @@ import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.job.missing.Expectation.Backup;
 import dev.outrigger.backup.internal.job.missing.Expectations.State;
-import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.PlanStore;
@@ -49,8 +48,7 @@ public final class MissingItems implements FindingSource {
             BackupContext context,
             List<Location> watched,
             WatchedSettings settings,
-            TaskQueue queue) {
-        JobHistory history = new JobHistory(queue);
+            JobHistory history) {
         ExpectationStore store = new ExpectationStore(state, plans);
         store.load(() -> history.schedules(settings.member()));
         long newSchedules = settings.countNewSchedules(store.get());
