@@ -621,6 +621,9 @@ public final class BackupsBuilder {
      * started the sidecar, so that no job meets a table that is not open yet. Until then, requests for backups and
      * restores get a 503.
      *
+     * <p>Do not wait for readiness before that call. A single node that has lost its data is unready until it is
+     * {@linkplain #waitForRestore() restored}, which needs the jobs.
+     *
      * <p>Default: jobs start with the sidecar.
      */
     public BackupsBuilder startedByHost() {
@@ -636,8 +639,7 @@ public final class BackupsBuilder {
      * Meanwhile its schedules and retention rules are paused. The wait continues after a restart, and fails neither
      * {@code /livez} nor {@code /startup}.
      *
-     * <p>With {@link #startedByHost()}, do not wait for readiness before {@link Backups#start()}, because no restore
-     * could run. A member of a cluster cannot wait: {@link #open()} then throws an {@link IllegalArgumentException}.
+     * <p>A member of a cluster cannot wait: {@link #open()} then throws an {@link IllegalArgumentException}.
      *
      * <p>Default: a single node waits only if its tables were {@linkplain #startedEmpty empty at the start}, and it has
      * not been ready since. A location that does not answer then delays it by at most 30 seconds.

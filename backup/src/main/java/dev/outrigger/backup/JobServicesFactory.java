@@ -52,6 +52,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Creates the services that all jobs of a node share, from the node's settings. */
 final class JobServicesFactory {
@@ -152,7 +153,10 @@ final class JobServicesFactory {
                 settings.placement.isEmpty() ? TableLayout.of(settings.source).filesAtStart() : List.of(),
                 reserved,
                 settings.source instanceof TableLayoutOwner,
-                settings.startedEmpty);
+                settings.policies.policies().stream()
+                        .flatMap(policy -> policy.shrinkingTables().stream())
+                        .collect(Collectors.toSet()),
+                Optional.of(settings.startedEmpty).filter(any -> settings.placement.isEmpty()));
     }
 
     private static MissingItems missingItems(

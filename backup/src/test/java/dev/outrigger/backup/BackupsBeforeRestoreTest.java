@@ -184,6 +184,20 @@ class BackupsBeforeRestoreTest {
         assertThat(host.backups()).containsOnly("b4", "after");
     }
 
+    @Test
+    void aRestoreWhileTheClockWasAheadDoesNotHideLaterOnes() throws Exception {
+        runTheOriginal("keep-last=1");
+        host.setClock(Duration.ofDays(365));
+        restore();
+        host.setClock(Duration.ofDays(-365));
+        backUpLater("between");
+
+        restore();
+        backUpLater("after");
+
+        assertThat(host.backups()).contains("between");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("slow")

@@ -167,6 +167,34 @@ class DefaultRestoreWaitTest {
     }
 
     @Test
+    void aHostThatReportsAnEmptyStartWaitsEvenIfItsStateDirectoryHasSurvived() throws Exception {
+        try (ConfiguredNode own = new ConfiguredNode(directory.resolve("own"))) {
+            own.start(builder -> builder.policy(host.policy).startedEmpty(true));
+            own.operator.backUp("real");
+            own.start(builder -> builder.policy(host.policy));
+            assertThat(own.node.sidecar.gates).allMatch(ReadinessGate::isOpen);
+
+            own.start(builder -> builder.policy(host.policy).startedEmpty(true));
+
+            assertThat(own.node.get("/replacement")).contains("restore its backup real (");
+            assertThat(own.node.sidecar.gates).anyMatch(gate -> !gate.isOpen());
+        }
+    }
+
+    @Test
+    void tablesThatDrainByDesignMayBeEmptyAtTheStart() throws Exception {
+        host.policy = host.policy.mayShrink("orders", "users");
+        host.close();
+        TestFiles.remove(host.data.resolve("orders"));
+        TestFiles.remove(host.data.resolve("users"));
+
+        startWithNewFiles();
+
+        assertThat(waits()).isFalse();
+        assertThat(host.note()).isEmpty();
+    }
+
+    @Test
     void aNewNodeBesideTheBackupsOfOthersIsReady() throws Exception {
         loseTheDisk();
         host.settings = builder -> builder.writer("node-2");

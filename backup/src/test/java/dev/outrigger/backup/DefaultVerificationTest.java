@@ -91,6 +91,22 @@ class DefaultVerificationTest {
     }
 
     @Test
+    void aLaterBackupByHandDoesNotTakeThePlaceOfTheSeries() throws Exception {
+        try (ConfiguredNode configured = new ConfiguredNode(directory)) {
+            configured.start(builder -> builder.policy(SERIES));
+            configured.operator.backUp("nightly");
+            configured.node.backUp("by-hand");
+
+            configured.advance(ofDays(30));
+
+            assertThat(configured.node.jobs("verify"))
+                    .singleElement()
+                    .satisfies(job ->
+                            assertThat(job.object("result").string("backup_id")).isEqualTo("nightly"));
+        }
+    }
+
+    @Test
     void aNodeWithoutItsPrivateKeyFindsACorruptPieceToo() throws Exception {
         try (ConfiguredNode configured = new ConfiguredNode(directory)) {
             configured.node.tables.put("users", Map.of("0/data/large", Operator.LARGE));

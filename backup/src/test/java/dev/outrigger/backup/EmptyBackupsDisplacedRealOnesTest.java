@@ -3,12 +3,15 @@ package dev.outrigger.backup;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.format.names.HoldName;
+import dev.outrigger.backup.internal.format.names.InterimRecordName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -112,6 +115,21 @@ class EmptyBackupsDisplacedRealOnesTest {
         assertThat(host.node.delete("/backups/real-1?location=" + TEST_LOCATION))
                 .startsWith("409 ")
                 .contains("last good copy of table", "may be empty");
+    }
+
+    @Test
+    void aHoldThatAnEarlierReleaseHasLeftForAMissingTableKeepsItsCopyUntilADismissal() throws Exception {
+        host.start("keep-last=1");
+        backUpDaily("before-the-loss");
+        host.node.store().replace(new HoldName("node-1", 1, Optional.empty()).file(), new byte[0]);
+        host.node.store().replace(new InterimRecordName("node-1", 1, 1).file(), new byte[0]);
+
+        backUpDaily("real-1", "real-2");
+        assertThat(host.backups()).containsOnly("before-the-loss", "real-2");
+
+        host.node.delete("/replacement");
+        host.operator.run("/gc");
+        assertThat(host.backups()).containsOnly("real-2");
     }
 
     @Test

@@ -57,7 +57,7 @@ class MissingSettingsTest {
         assertThat(upkeepWith()).isEmpty();
         assertThat(upkeepWith(NIGHTLY)).isEmpty();
 
-        assertThat(upkeepWith()).startsWith(NO_SCHEDULE).contains("backup-at=none", "missing-schedule");
+        assertThat(upkeepWith()).startsWith(NO_SCHEDULE).contains("backup-at or backup-every", "missing-schedule");
         operator.backUp("requested");
         assertThat(upkeepWith()).startsWith(NO_SCHEDULE);
 

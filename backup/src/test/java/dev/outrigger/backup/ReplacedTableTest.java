@@ -246,7 +246,12 @@ class ReplacedTableTest {
         replace("orders", "first");
         host.advance(Duration.ofDays(1));
         replace("users", "other");
+        assertThat(warningsOf(dryRun(ORDERS))).isEmpty();
         replace("orders", "second");
+        assertThat(warningsOf(dryRun(ORDERS)))
+                .singleElement()
+                .asString()
+                .contains("removes what the previous one has set aside", "orders.replaced/3.");
         replace("orders", "third");
         assertThat(keptDays()).containsExactlyInAnyOrder("first", "third", "other");
 
@@ -331,13 +336,13 @@ class ReplacedTableTest {
     }
 
     @Test
-    void aCopyThatTakesThePlaceOfAnotherNeedsNoWarning() throws Exception {
+    void aCopyThatTakesThePlaceOfAnotherNeedsNoWarningAboutSpace() throws Exception {
         startAndBackUp(settings -> settings);
         replace("orders", "first");
         replace("orders", "second");
         volume.leaveFree(volume.tenth() + SIZE / 2);
 
-        assertThat(warningsOf(dryRun(ORDERS))).isEmpty();
+        assertThat(warningsOf(dryRun(ORDERS))).singleElement().asString().startsWith("Only the oldest and the newest");
         replace("orders", "third");
 
         assertThat(keptDays()).containsExactlyInAnyOrder("first", "third");

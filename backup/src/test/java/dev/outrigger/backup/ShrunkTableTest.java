@@ -71,7 +71,8 @@ class ShrunkTableTest {
 
         assertThat(host.backups()).containsOnly("real", "e3");
         assertThat(host.operator.listed("retention").get("real"))
-                .startsWith("stays: it is from before table orders shrank to under a tenth of 2.0 MB");
+                .startsWith("stays: it is from before table orders shrank to under a tenth of 2.0 MB")
+                .contains(SHRUNK);
         assertThat(host.node.get("/retention")).contains("it is from before table orders shrank");
         assertThat(host.operator.upkeep())
                 .contains("Table orders has shrunk", "That keeps the backup real,", "\"table_names\":[\"orders\"]");
@@ -120,6 +121,33 @@ class ShrunkTableTest {
         backUp("filled");
         assertThat(host.backups()).containsOnly("filled");
         assertThat(host.operator.upkeep()).isEmpty();
+    }
+
+    @Test
+    void aRequestNeedsAConfirmationToDeleteTheBackupsAroundAFall() throws Exception {
+        host.start("keep-last=1");
+        emptyTheOrders();
+        fill("orders", 900);
+        backUp("filling");
+
+        for (String id : List.of("real", "e3")) {
+            assertThat(host.node.delete("/backups/" + id + "?location=" + TEST_LOCATION))
+                    .startsWith("409 ")
+                    .contains("table orders", "last=true");
+        }
+        host.operator.delete("real", "&last=true");
+        assertThat(host.backups()).doesNotContain("real");
+    }
+
+    @Test
+    void aFindingDescribesEachFallThatItsAcknowledgementEnds() throws Exception {
+        host.start("keep-last=1");
+        fill("orders", 21_000);
+        backUp("before-the-purge");
+        emptyTheOrders();
+
+        assertThat(host.operator.upkeep())
+                .contains("21.0 MB that it has in backup before-the-purge", "2.0 MB that it has in backup real");
     }
 
     @Test

@@ -175,6 +175,14 @@ class StricterRuleTest {
     }
 
     @Test
+    void anAgeThatKeepsMoreThanTheEarlierNumberIsNoStricterRule() throws Exception {
+        start("keep-last=3", "every=100d");
+        start("keep-last=none", "keep-for=700d", "every=100d");
+
+        assertThat(host.operator.acknowledge("stricter-rule")).isEmpty();
+    }
+
+    @Test
     void anotherSpellingOfTheZoneIsNoOtherRule() throws Exception {
         start("keep-daily=3");
         start("keep-daily=3", "time-zone=Etc/UTC");

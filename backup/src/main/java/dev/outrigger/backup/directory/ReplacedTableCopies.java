@@ -17,7 +17,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -147,14 +146,16 @@ final class ReplacedTableCopies implements ReplacedTables {
         if (!isShort(restoredBytes)) {
             return false;
         }
-        List<Path> superseded = new ArrayList<>();
-        for (TableName table : replaced) {
-            List<Copy> copies = whole(files.list(table));
-            if (copies.size() > 1) {
-                superseded.add(copies.get(0).directory());
-            }
-        }
-        return isShort(restoredBytes - RemovableBytes.of(superseded));
+        List<Path> displaced = replaced.stream()
+                .flatMap(table -> displacedByNext(table).stream())
+                .toList();
+        return isShort(restoredBytes - RemovableBytes.of(displaced));
+    }
+
+    @Override
+    public Optional<Path> displacedByNext(TableName table) {
+        List<Copy> copies = whole(files.list(table));
+        return copies.size() > 1 ? Optional.of(copies.get(0).directory()) : Optional.empty();
     }
 
     /** A file system that reports no sizes is never short of space. */

@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The {@link ReplacedTables} of the data directories behind a node's target. A host with its own target has none. Safe for use by many
@@ -70,10 +71,23 @@ public final class SetAsideTables {
     }
 
     /** Warns if a restore that writes so many bytes to these tables would remove copies early. */
-    public Optional<String> forecast(long restoredBytes, Collection<TableName> tables) {
+    public List<String> forecast(long restoredBytes, Collection<TableName> tables) {
         return directories().stream()
-                .flatMap(directory -> forecast(directory, restoredBytes, tables).stream())
-                .findFirst();
+                .flatMap(directory -> Stream.concat(
+                        forecast(directory, restoredBytes, tables).stream(), displaced(directory, tables).stream()))
+                .toList();
+    }
+
+    private static Optional<String> displaced(ReplacedTables directory, Collection<TableName> tables) {
+        List<Path> copies = tables.stream()
+                .filter(table -> directory.placeFor(table).isPresent())
+                .flatMap(table -> directory.displacedByNext(table).stream())
+                .toList();
+        return copies.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "Only the oldest and the newest copy of a replaced table stay, so this restore removes what the previous one has set aside: "
+                                + ReadableUnits.names(copies) + ". To keep that, move it out of set-aside first.");
     }
 
     private static Optional<String> forecast(

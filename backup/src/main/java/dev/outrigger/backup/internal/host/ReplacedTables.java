@@ -49,6 +49,9 @@ public interface ReplacedTables {
     /** Returns the copy that a restore has made, while it stays. */
     Optional<Path> find(RestoreId restore, TableName table);
 
+    /** Returns the copy that would go if a table got another one, because it would be neither the oldest nor the newest. */
+    Optional<Path> displacedByNext(TableName table);
+
     /** Tells whether the volume would be short of space after a restore that writes so many bytes and replaces these tables. */
     boolean wouldBeShort(long restoredBytes, Collection<TableName> replaced);
 

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload.AfterBackup;
@@ -26,8 +27,11 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.TimedStoreCalls;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
+import dev.outrigger.backup.internal.repository.retention.RetentionFindings;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
+import dev.outrigger.backup.internal.repository.retention.UnreadableKeepRecordException;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
+import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.task.Task;
@@ -195,11 +199,42 @@ public final class StoredBackupService {
             throws IOException, RejectedRequestException {
         return submit(CleanupTask.TYPE, services.repositories().ask(location, repository -> {
             BackupId stored = repository.manifests().latest(id);
+            if (!last) {
+                requireNotKeptForShrunkTable(stored, repository);
+            }
             BackupRepository changed = dryRun ? repository.dryRun() : repository;
             markerCleanup(changed, JobControl.NONE).removeEnded(stored);
             new BackupDeletion(services.backup(), changed).begin(stored, last);
             return new One(location, stored, dryRun);
         }));
+    }
+
+    /** Without the small backup, nothing would show the fall, and the next cleanup would delete the last good one. */
+    private void requireNotKeptForShrunkTable(BackupId id, BackupRepository repository)
+            throws IOException, RejectedRequestException {
+        Location location = repository.location();
+        Optional<BackupPolicy> policy = services.policies().at(location);
+        if (policy.isEmpty() || services.policies().retention(location).isEmpty()) {
+            return;
+        }
+        Optional<String> reason;
+        try {
+            reason = RetentionFindings.read(
+                            services.backup(),
+                            repository,
+                            policy.get(),
+                            services.metrics().at(location).ownBackups())
+                    .keptForShrunkTable(id);
+        } catch (BadManifestException | UnreadableKeepRecordException e) {
+            return; // No rule deletes now, and the operator may be removing the unreadable backup.
+        }
+        if (reason.isPresent()) {
+            throw new RejectedRequestException(
+                    Reason.CONFLICT,
+                    "Backup '" + id.clientId() + "' is not deleted, since " + reason.get()
+                            + ". Without it, the node may lose the table's earlier data."
+                            + " Restore the table or acknowledge shrunk-table first, or add last=true to delete it all the same.");
+        }
     }
 
     /**

@@ -69,7 +69,7 @@ public final class VerifyTask extends StoredBackupTask {
 
     private TaskResult verifyNewest(BackupRepository repository) throws IOException, RejectedRequestException {
         for (int tries = 1; ; tries++) {
-            Optional<BackupId> newest = new WriterBackups(context, repository, context.writer()).newestGood();
+            Optional<BackupId> newest = newest(repository);
             if (newest.isEmpty()) {
                 services.missing().requireNoMissingBackup(repository);
                 control.log("there is no good backup to verify");
@@ -84,6 +84,14 @@ public final class VerifyTask extends StoredBackupTask {
                 control.log("backup " + newest.get() + " was deleted meanwhile");
             }
         }
+    }
+
+    /** Prefers a backup that has the pieces of all tables. A later one by hand may share none with the series. */
+    private Optional<BackupId> newest(BackupRepository repository) throws IOException {
+        WriterBackups backups = new WriterBackups(context, repository, context.writer());
+        Optional<BackupId> ofSeries =
+                backups.newestGood(backup -> backup.series().isPresent() && backup.isOfAllTables());
+        return ofSeries.isPresent() ? ofSeries : backups.newestGood();
     }
 
     private TaskResult verify(BackupId backup, BackupRepository repository)

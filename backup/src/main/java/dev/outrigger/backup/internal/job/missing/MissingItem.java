@@ -26,7 +26,7 @@ public record MissingItem(Finding finding, String remedy) {
                     Optional.of(schedule.location()),
                     subject(schedule.member()) + " had a schedule of backups at " + schedule.location()
                             + ", and was started without it.",
-                    "Start it with backup-at or backup-every again. If you want no schedule, set backup-at=none, or",
+                    "Start it with backup-at or backup-every again. If you want no schedule there,",
                     context);
         }
         return of(

@@ -83,7 +83,6 @@ public final class AcknowledgementRoutes {
                             .field("acknowledged", FINDINGS)
                             .field("omitted", JsonSchema.integer(), OMITTED))
             .error(400, "The request is malformed, names no reason, or has an unknown name.")
-            .error(409, "No retention rule applies now, for example because backups are paused.")
             .error(422, "A manifest or the recorded retention settings are unreadable.")
             .error(502, BackupRoutes.STORE_REFUSES)
             .error(503, BackupRoutes.NO_STORE)

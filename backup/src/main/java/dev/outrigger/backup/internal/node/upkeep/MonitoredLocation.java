@@ -110,7 +110,7 @@ final class MonitoredLocation {
     }
 
     private boolean isWell(Result result) {
-        return result.isEmpty() && !services.missing().hasMissingBackup(location);
+        return result.problems().isEmpty() && !services.missing().hasMissingBackup(location);
     }
 
     /** Returns the latest result; empty until a scan has succeeded. */

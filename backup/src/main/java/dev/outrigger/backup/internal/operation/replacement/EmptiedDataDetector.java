@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Notices that the tables were empty at the start, even if the state directory has survived. Safe for use by many threads. */
@@ -18,7 +19,8 @@ public final class EmptiedDataDetector {
     private final LineageTracker tracker;
     private final List<FilesAtStart> directories;
     private final List<Path> reserved;
-    private final boolean isEmptyByHost;
+    private final Set<TableName> mayDrain;
+    private final Optional<Boolean> isEmptyByHost;
     private final boolean areAllTables;
 
     /** Whether the directories still have their record of this start. */
@@ -28,14 +30,17 @@ public final class EmptiedDataDetector {
      * @param directories none if the host keeps its tables in its own way
      * @param reserved the state directory, and the directories with backups
      * @param areAllTables false if the host has a source of its own, which may have data outside of the directories
-     * @param isEmptyByHost whether the host reports that it has started empty
+     * @param mayDrain the tables that are empty by design at times
+     * @param isEmptyByHost whether the host reports that it has started empty; absent for a member of a cluster
      */
     public EmptiedDataDetector(
             LineageTracker tracker,
             List<FilesAtStart> directories,
             List<Path> reserved,
             boolean areAllTables,
-            boolean isEmptyByHost) {
+            Set<TableName> mayDrain,
+            Optional<Boolean> isEmptyByHost) {
+        this.mayDrain = Set.copyOf(mayDrain);
         this.areAllTables = areAllTables;
         this.isEmptyByHost = isEmptyByHost;
         this.tracker = tracker;
@@ -54,12 +59,13 @@ public final class EmptiedDataDetector {
                 && directories.stream()
                         .allMatch(directory ->
                                 directory.found(reserved).filter(Set::isEmpty).isPresent());
-        if (hadNoFiles && !tracker.state().filled().isEmpty()) {
+        boolean isReported = isEmptyByHost.orElse(false);
+        if ((hadNoFiles || isReported) && !mayDrain.containsAll(tracker.state().filled())) {
             LOG.warn(
                     "The data directory was empty at the start, although its tables had files. This node looks for backups that it needs");
             tracker.emptied(now, unfinished);
         }
-        if (isEmptyByHost || (hadNoFiles && areAllTables)) {
+        if (isReported || (hadNoFiles && areAllTables)) {
             tracker.note(NewData.Fact.STARTED_EMPTY, true);
         }
     }
@@ -91,6 +97,10 @@ public final class EmptiedDataDetector {
             Set<TableName> filled = new HashSet<>();
             for (FilesAtStart directory : directories) {
                 filled.addAll(directory.filled(reserved));
+            }
+            if (directories.isEmpty() && isEmptyByHost.isPresent()) {
+                filled.addAll(
+                        copied); // Only its backups and restores show which tables a host with its own source has.
             }
             tracker.tablesSeen(filled, copied);
         } catch (IOException e) {

@@ -144,7 +144,7 @@ public final class RestorePlanner {
                 .map(PlannedTable::target)
                 .toList();
         List<String> warnings = new ArrayList<>();
-        context.setAside().forecast(stagedBytes, staged).ifPresent(warnings::add);
+        warnings.addAll(context.setAside().forecast(stagedBytes, staged));
         uncheckedPieces.ifPresent(warnings::add);
         if (repository.verifications().of(plan.backup()).isDamaged()) {
             warnings.add("Backup " + plan.backup().clientId()

@@ -79,6 +79,18 @@ public final class DataLossHistory {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /**
+     * Returns the hold that keeps the last copies among the backups up to its number. A release before 0.8.0 has left it beside its interim
+     * record, because the restore did not bring back a table. Only a dismissal removes it.
+     */
+    Optional<Long> hold(long sequence) {
+        return all(HoldName.class)
+                .filter(hold -> hold.restored().isEmpty() && hold.sequence() >= sequence)
+                .map(HoldName::sequence)
+                .filter(hold -> all(InterimRecordName.class).anyMatch(interim -> interim.sequence() == hold))
+                .min(Comparator.naturalOrder());
+    }
+
     /** Returns the latest loss for which a backup is an interim one. */
     public Optional<Long> loss(long sequence, Optional<LineageStamp> stamp) {
         return Stream.concat(stamp.flatMap(LineageStamp::lastBeforeNotice).stream(), recordedLossesOf(sequence))

@@ -56,6 +56,9 @@ public sealed interface KeepReason {
     /** The backup has a last copy if only foreign backups count. */
     record AmongForeign(LastCopy copy) implements KeepReason {}
 
+    /** The backup has a last copy if only the backups of its {@linkplain DataLossHistory#hold hold} count. */
+    record Held(LastCopy copy) implements KeepReason {}
+
     /** The backup is from before the replacement notice that shows now. */
     record BeforeNotice() implements KeepReason {}
 

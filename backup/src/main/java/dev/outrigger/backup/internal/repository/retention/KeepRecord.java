@@ -117,6 +117,8 @@ public record KeepRecord(BackupPolicy policy, Optional<RetentionRule> widest, Ma
 
     /** Tells whether an earlier rule can keep a backup that the policy does not keep. */
     boolean isWiderThanPolicy() {
-        return !widest.equals(RetentionRule.of(policy));
+        return RetentionRule.of(policy)
+                .filter(own -> widest.filter(own::keepsSameAs).isEmpty())
+                .isPresent();
     }
 }

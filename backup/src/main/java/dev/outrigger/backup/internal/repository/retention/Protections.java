@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.repository.retention.KeepReason.AmongForeig
 import dev.outrigger.backup.internal.repository.retention.KeepReason.BeforeChange;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.BeforeNotice;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Calendar;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.Held;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.LastCopy;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.NoRule;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Recent;
@@ -39,6 +40,7 @@ final class Protections {
                 calendar(rule, ofRule, id -> Optional.ofNullable(recent.containsKey(id) ? null : lastCopies.get(id))),
                 recent,
                 lastCopies,
+                held(newestFirst),
                 beforeNotice(newestFirst)));
     }
 
@@ -48,6 +50,7 @@ final class Protections {
                 newestFirst.stream().collect(Collectors.partitioningBy(WriterBackup::isForeign));
         return firstOf(List.of(
                 beforeChange(newestFirst),
+                held(newestFirst),
                 wrap(LastCopies.among(foreign.getOrDefault(true, List.of())), AmongForeign::new),
                 LastCopies.among(foreign.getOrDefault(false, List.of()))));
     }
@@ -58,6 +61,15 @@ final class Protections {
 
     private static Map<BackupId, KeepReason> beforeChange(List<WriterBackup> backups) {
         return each(backups, backup -> backup.copyBeforeChange().map(BeforeChange::new));
+    }
+
+    private static Map<BackupId, KeepReason> held(List<WriterBackup> newestFirst) {
+        Map<BackupId, KeepReason> reasons = new HashMap<>();
+        newestFirst.stream()
+                .filter(backup -> backup.hold().isPresent())
+                .collect(Collectors.groupingBy(WriterBackup::hold))
+                .forEach((hold, held) -> reasons.putAll(wrap(LastCopies.among(held), Held::new)));
+        return reasons;
     }
 
     private static Map<BackupId, KeepReason> calendar(

@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Finding;
 import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.BeforeRestore;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.EarlierRule;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The stricter rule and the shrunk tables of the node's writer at one location, as they were when they were read. Used by one thread. */
 public final class RetentionFindings {
@@ -62,6 +65,18 @@ public final class RetentionFindings {
         return backups;
     }
 
+    private List<Fall> falls() {
+        return record.shrunkTables().falls(backups);
+    }
+
+    /** Returns why a backup stays for a shrunk table, in words that can follow "since". */
+    public Optional<String> keptForShrunkTable(BackupId backup) {
+        return falls().stream()
+                .flatMap(fall -> Stream.ofNullable(fall.kept().get(backup)))
+                .map(shrunk -> RetentionText.clause(new Safeguarded(List.of(shrunk))))
+                .findFirst();
+    }
+
     public List<Entry> entries() {
         Set<String> byEarlierRule = new LinkedHashSet<>();
         Map<TableName, Set<String>> byTable = new HashMap<>();
@@ -79,12 +94,13 @@ public final class RetentionFindings {
         if (record.isWiderThanPolicy()) {
             entries.add(entry(AcknowledgementReason.STRICTER_RULE, Optional.empty(), describeRules(), byEarlierRule));
         }
-        Map<TableName, Fall> firstFalls = new LinkedHashMap<>();
-        record.shrunkTables().falls(backups).forEach(fall -> firstFalls.putIfAbsent(fall.table(), fall));
-        firstFalls.forEach((table, fall) -> entries.add(entry(
+        Map<TableName, List<Fall>> falls =
+                falls().stream().collect(Collectors.groupingBy(Fall::table, LinkedHashMap::new, Collectors.toList()));
+        falls.forEach((table, all) -> entries.add(entry(
                 AcknowledgementReason.SHRUNK_TABLE,
                 Optional.of(table),
-                fall.describe() + " at " + repository.location(),
+                all.stream().map(Fall::describe).collect(Collectors.joining(". Then again: ")) + " at "
+                        + repository.location(),
                 byTable.getOrDefault(table, Set.of()))));
         return entries;
     }

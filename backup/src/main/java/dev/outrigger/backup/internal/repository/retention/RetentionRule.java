@@ -79,6 +79,11 @@ public record RetentionRule(
         return !widest().minAge.equals(minAge);
     }
 
+    /** Tells whether two rules keep the same, although a number may come from another setting. */
+    boolean keepsSameAs(RetentionRule other) {
+        return newerBackups() == other.newerBackups() && minAge.equals(other.minAge) && calendar.equals(other.calendar);
+    }
+
     /** Returns a rule that keeps every backup that this one or another one keeps. */
     RetentionRule union(RetentionRule other) {
         return new RetentionRule(

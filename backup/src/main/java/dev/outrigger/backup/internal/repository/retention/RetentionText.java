@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.repository.retention.KeepReason.BeforeResto
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Calendar;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.EarlierRule;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Foreign;
+import dev.outrigger.backup.internal.repository.retention.KeepReason.Held;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.LastCopy;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.NoRule;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Recent;
@@ -81,6 +82,8 @@ public record RetentionText(LibraryNames names, Location location) {
             return whichCopy(copy);
         } else if (reason instanceof AmongForeign foreign) {
             return clause(foreign.copy()) + " among the backups that this node does not remember making";
+        } else if (reason instanceof Held held) {
+            return clause(held.copy()) + " from before a restore that did not bring back all tables";
         } else if (reason instanceof BeforeNotice) {
             return "it is older than the replacement notice";
         } else if (reason instanceof Safeguarded safeguarded) {
@@ -173,6 +176,10 @@ public record RetentionText(LibraryNames names, Location location) {
             return without.isLatest()
                     ? ". It stays until the tables are restored and backed up again, or until " + dismissal()
                     : advice(without.reason());
+        } else if (reason instanceof Safeguarded safeguarded) {
+            return safeguarded.all().stream().map(this::advice).distinct().collect(Collectors.joining());
+        } else if (reason instanceof Held) {
+            return ". It stays until " + dismissal();
         } else if (reason instanceof Calendar calendar) {
             return calendar.lastCopy().map(this::advice).orElse("");
         } else if (reason instanceof LastCopy copy) {

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.repository.retention;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Shrunk;
@@ -42,6 +43,11 @@ public record ShrunkTables(Set<TableName> exempt, Map<TableName, Long> acceptedS
 
         boolean isFractionOf(Copy earlier) {
             return earlier.bytes >= MIN_BYTES && bytes <= (earlier.bytes - 1) / FACTOR;
+        }
+
+        /** Tells whether the copy can take the place of earlier ones. An interim backup may be empty, and a dismissed one may be of another node. */
+        boolean isOwn() {
+            return backup.loss().isEmpty() && backup.standing() != Standing.DISMISSED;
         }
 
         /** Prefers this copy if the sizes are equal, so that a table of constant size needs only one backup. */
@@ -135,7 +141,7 @@ public record ShrunkTables(Set<TableName> exempt, Map<TableName, Long> acceptedS
         private void endRegainedFalls(Copy copy) {
             for (int i = falls.size() - 1; i >= 0; i--) {
                 long largest = falls.get(i).largestBytes();
-                if (copy.backup.isGood(table) && copy.bytes >= largest - largest / 2) {
+                if (copy.isOwn() && copy.backup.isGood(table) && copy.bytes >= largest - largest / 2) {
                     falls.remove(i);
                     latest.includeLargestOf(beforeFalls.remove(i));
                 }
@@ -153,7 +159,7 @@ public record ShrunkTables(Set<TableName> exempt, Map<TableName, Long> acceptedS
         private @Nullable Copy largest;
         private @Nullable Copy largestGood;
 
-        /** The last good copy, and the later ones that may be good. */
+        /** The last good copy, and the later ones that may be good or may be the node's own. */
         private final List<Copy> last = new ArrayList<>();
 
         /** Whether all copies since this stretch have been under a tenth of its largest. */
@@ -163,7 +169,7 @@ public record ShrunkTables(Set<TableName> exempt, Map<TableName, Long> acceptedS
             largest = copy.orLarger(largest);
             if (copy.backup.isGood(table)) {
                 largestGood = copy.orLarger(largestGood);
-                last.clear();
+                last.removeIf(earlier -> copy.isOwn() || !earlier.isOwn());
                 last.add(copy);
             } else if (copy.backup.damagedTables().isEmpty()) {
                 last.add(copy);

@@ -22,6 +22,7 @@ import java.util.Set;
  * @param damagedTables the tables that have a damaged file; empty if not all damage is known or certain
  * @param suspect whether its series has damage, and no verification has passed it. It may have the damaged piece, and no result that says so
  * @param storedAt when the store received the manifest, if the rule needs that
+ * @param hold the number of the {@linkplain DataLossHistory#hold hold} that includes the backup
  * @param loss if it is an {@linkplain DataLossHistory interim backup}, the sequence number of the last backup before that loss of a disk
  * @param copyBeforeChange present if a change record keeps the backup
  * @param standing whether it belongs to the present data of the node
@@ -33,6 +34,7 @@ public record WriterBackup(
         Optional<Set<TableName>> damagedTables,
         boolean suspect,
         Optional<Instant> storedAt,
+        Optional<Long> hold,
         Optional<Long> loss,
         Optional<CopyBeforeChange> copyBeforeChange,
         Standing standing) {
@@ -51,23 +53,33 @@ public record WriterBackup(
                 damagedTables,
                 suspect,
                 storedAt,
+                hold,
                 loss,
                 copyBeforeChange,
                 standing);
     }
 
-    WriterBackup withLoss(Optional<Long> latestLoss) {
+    WriterBackup withLosses(DataLossHistory losses) {
         return new WriterBackup(
-                contents, sizes, checks, damagedTables, suspect, storedAt, latestLoss, copyBeforeChange, standing);
+                contents,
+                sizes,
+                checks,
+                damagedTables,
+                suspect,
+                storedAt,
+                losses.hold(sequence()),
+                losses.loss(sequence(), contents.stamp()),
+                copyBeforeChange,
+                standing);
     }
 
     WriterBackup withCopyBeforeChange(Optional<CopyBeforeChange> copy) {
-        return new WriterBackup(contents, sizes, checks, damagedTables, suspect, storedAt, loss, copy, standing);
+        return new WriterBackup(contents, sizes, checks, damagedTables, suspect, storedAt, hold, loss, copy, standing);
     }
 
     WriterBackup withStanding(Standing other) {
         return new WriterBackup(
-                contents, sizes, checks, damagedTables, suspect, storedAt, loss, copyBeforeChange, other);
+                contents, sizes, checks, damagedTables, suspect, storedAt, hold, loss, copyBeforeChange, other);
     }
 
     public BackupId id() {

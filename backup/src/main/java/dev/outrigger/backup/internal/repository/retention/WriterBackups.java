@@ -36,6 +36,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -295,8 +296,7 @@ public final class WriterBackups {
                         backup.contents().stamp(), backup.contents().time(), hasForeign)))
                 .map(backup -> backup.withCopyBeforeChange(Optional.ofNullable(sound.get(backup.id()))))
                 .map(dropped.orElseThrow()::removeFrom)
-                .map(backup -> backup.withLoss(
-                        losses.loss(backup.sequence(), backup.contents().stamp())))
+                .map(backup -> backup.withLosses(losses))
                 .toList();
     }
 
@@ -328,6 +328,11 @@ public final class WriterBackups {
 
     /** Returns the newest backup that is not known to be damaged. Reads no other manifest than is necessary. */
     public Optional<BackupId> newestGood() throws IOException {
+        return newestGood(any -> true);
+    }
+
+    /** Returns the newest of some backups that is not known to be damaged. */
+    public Optional<BackupId> newestGood(Predicate<BackupContents> wanted) throws IOException {
         List<WriterIndexEntry> entries = index.entries(writer);
         for (int i = entries.size() - 1; i >= 0; i--) {
             WriterIndexEntry entry = entries.get(i);
@@ -335,6 +340,7 @@ public final class WriterBackups {
                     repository.manifests().readableBackup(entry.id()).map(BackupContents::of);
             if (backup.isPresent()
                     && backup.get().isIndexedAs(writer, entry)
+                    && wanted.test(backup.get())
                     && !verifications.of(entry.id()).isDamaged()) {
                 return Optional.of(entry.id());
             }
@@ -418,6 +424,7 @@ public final class WriterBackups {
                 suspect ? Optional.empty() : summary.damagedTables(),
                 suspect,
                 summary.storedAt(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 BackupOwnership.Standing.OWN));

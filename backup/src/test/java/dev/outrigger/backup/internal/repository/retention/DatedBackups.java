@@ -57,6 +57,7 @@ final class DatedBackups {
                 Optional.of(stored),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 BackupOwnership.Standing.OWN);
     }
 

@@ -67,6 +67,7 @@ class RetentionTest {
                     damaged.startsWith("*") ? Optional.empty() : Optional.of(damagedTables(word, damaged, tables)),
                     false,
                     Optional.empty(),
+                    Optional.empty(),
                     LongStream.range(1, sequence)
                             .filter(last -> words.get((int) last - 1).endsWith(";"))
                             .boxed()

@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.repository.retention;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.testing.Seeds;
@@ -69,6 +70,15 @@ class ShrunkTablesTest {
     })
     void keeps(String sizes, String expected, String fact) {
         assertThat(String.join(" ", kept(ALL, backups(sizes)))).as(fact).isEqualTo(expected);
+    }
+
+    @Test
+    void theBackupOfACopyNeitherEndsAFallNorTakesThePlaceOfTheLastOneBeforeIt() {
+        List<WriterBackup> backups = backups("100 60 70 0 90");
+        backups.set(2, backups.get(2).withStanding(Standing.DISMISSED));
+        backups.set(4, backups.get(4).withStanding(Standing.DISMISSED));
+
+        assertThat(kept(ALL, backups)).containsExactly("b1", "b2", "b3", "b4");
     }
 
     @Test
