@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,7 +49,7 @@ final class Actions {
         this.order = new OrderRules(world);
     }
 
-    /** Removes all that 0.5.0 did not store, and starts the node on the rest. */
+    /** Removes all that 0.5.0 did not store, adds the holds that it did, and starts the node on the result. */
     void upgrade(Node node) throws Exception {
         world.log("upgrade from 0.5.0");
         world.stop(node);
@@ -73,7 +74,16 @@ final class Actions {
             Files.setLastModifiedTime(manifest, FileTime.from(backup.storedAt));
             backup.hasStamp = false;
         }
-        world.sites.forEach(site -> node.volume.lastBackups(site).doubt());
+        for (Site site : world.sites) {
+            node.volume.lastBackups(site).doubt();
+            OptionalLong lastLost = node.volume.beforeLoss.stream()
+                    .filter(backup -> backup.site.equals(site))
+                    .mapToLong(backup -> backup.sequence)
+                    .max();
+            if (lastLost.isPresent()) {
+                site.addHold(lastLost.getAsLong());
+            }
+        }
         world.start(World.WRITER, node.volume);
         rules.check();
     }

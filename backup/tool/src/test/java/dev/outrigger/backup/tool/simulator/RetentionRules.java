@@ -2,6 +2,7 @@ package dev.outrigger.backup.tool.simulator;
 
 import static dev.outrigger.backup.tool.simulator.Rules.require;
 
+import dev.outrigger.backup.internal.format.names.HoldName;
 import dev.outrigger.backup.simulator.Violation;
 import dev.outrigger.backup.tool.simulator.Finding.Reason;
 import java.io.IOException;
@@ -75,11 +76,15 @@ record RetentionRules(World world) {
             return Optional.empty();
         }
         List<Backup> ofRule = world.ofRule(site);
+        // The hold of a copy is on data that this node has not restored, so it may last until a dismissal.
+        long held = world.hadCopy
+                ? site.holds().stream().mapToLong(HoldName::sequence).max().orElse(0)
+                : 0;
         List<Backup> verified = site.verified(ofRule);
         List<Backup> surplus = ofRule.stream()
                 .filter(backup ->
                         !verified.contains(backup) || !Collections.disjoint(displacing(node, backup), verified))
-                .filter(backup -> !new RestoreRules(world).allows(node, backup))
+                .filter(backup -> backup.sequence > held && !new RestoreRules(world).allows(node, backup))
                 .filter(backup -> !node.keep.allows(backup, displacing(node, backup), backup.equals(ofRule.get(0))))
                 .toList();
         List<Backup> unrecorded = surplus.stream()

@@ -26,6 +26,8 @@ record Rules(World world) {
 
     private static final Duration DAY = Duration.ofDays(1);
 
+    private static final int MAX_CLEANUPS = 3;
+
     /** Lets the nodes finish the step and look around, and checks what they have done and what they show. */
     void check() throws Exception {
         observe();
@@ -190,11 +192,12 @@ record Rules(World world) {
     }
 
     /**
-     * Checks that every protection ends. That may take another cleanup, since a backup stays while it is being restored.
+     * Checks that every protection ends. That may take further cleanups: a backup stays while it is being restored, and the holds of several
+     * losses expire one after the other.
      */
     void checkNothingIsHoarded(Node node, Site site) throws Exception {
         RetentionRules retention = new RetentionRules(world);
-        if (retention.findHoarded(node, site).isPresent()) {
+        for (int i = 0; i < MAX_CLEANUPS && retention.findHoarded(node, site).isPresent(); i++) {
             world.log("  " + node + " cleans up " + site);
             node.running.send(Method.POST, "/gc", "{\"location\":\"" + site.url() + "\"}");
             observe();

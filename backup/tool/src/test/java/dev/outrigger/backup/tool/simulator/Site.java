@@ -2,6 +2,7 @@ package dev.outrigger.backup.tool.simulator;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.format.names.HoldName;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.file.internal.FileTree;
@@ -17,12 +18,17 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A location, whose volume can be unmounted. The nodes then see the bare mount point, which keeps what they write there. */
 final class Site {
+
+    private static final Pattern HOLD = Pattern.compile("([^~]+)~hold~([0-9]+)(?:~([0-9]+))?");
 
     final Path directory;
     boolean isMounted = true;
@@ -87,6 +93,23 @@ final class Site {
         };
         return (ObjectStore)
                 Proxy.newProxyInstance(ObjectStore.class.getClassLoader(), new Class<?>[] {ObjectStore.class}, handler);
+    }
+
+    /** Writes what releases before 0.8.0 wrote for a replacement notice. */
+    void addHold(long sequence) throws IOException {
+        Files.createFile(directory.resolve(
+                new HoldName(World.WRITER, sequence, Optional.empty()).file().value()));
+    }
+
+    List<HoldName> holds() throws IOException {
+        return FileTree.list(directory).stream()
+                .map(file -> HOLD.matcher(file.getFileName().toString()))
+                .filter(Matcher::matches)
+                .map(hold -> new HoldName(
+                        hold.group(1),
+                        Long.parseLong(hold.group(2)),
+                        Optional.ofNullable(hold.group(3)).map(Long::parseLong)))
+                .toList();
     }
 
     /** Returns those of some backups that have passed a verification. */
