@@ -201,6 +201,7 @@ class BackupsBeforeRestoreTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("slow")
+    @Tag("soak")
     void aNodeThatRestoresEveryNightForAYearStoresABoundedNumberOfBackups(boolean onANewDisk) throws Exception {
         start("keep-last=3");
         backUpLater("n0");
