@@ -169,6 +169,27 @@ class ForeignBackupsTest {
     }
 
     @Test
+    void aRevertDuringANoticeIsAFurtherLoss() throws Exception {
+        host.policy = host.policy.keepLast(2);
+        host.loseTheDisk();
+        host.start();
+        host.backUp("before-the-snapshot");
+        host.close();
+        copyVolume("volume", "snapshot");
+        host.start();
+        host.backUp("later");
+        host.close();
+        copyVolume("snapshot", "volume");
+        host.settings = builder -> builder.settings(ConfiguredNode.settings("wait-for-restore=false"));
+        host.start();
+
+        host.backUp("stale-1");
+        host.backUp("stale-2");
+
+        assertThat(host.kept()).contains("before-the-snapshot", "later", "real");
+    }
+
+    @Test
     void anOldSnapshotDeletesNoLaterBackupAndDoesNotWait() throws Exception {
         host.close();
         copyVolume("volume", "snapshot");

@@ -177,7 +177,8 @@ final class ForeignBackupScan {
         }
         LostNodeBackups lost = LostNodeBackups.read(repository, context.writer(), foreign);
         toRestore = lost.toRestore(repository);
-        tracker.noticeRaised(backups.noticeCause(foreign, unreadable, lost.needed(any -> true)));
+        boolean mayBeReverted = tracker.isUnscanned(location) && !sharedLineage.isCluster();
+        tracker.noticeRaised(backups.noticeCause(foreign, unreadable, lost.needed(any -> true), mayBeReverted));
     }
 
     /** Returns the unreadable backups if they predate the node's new data. */

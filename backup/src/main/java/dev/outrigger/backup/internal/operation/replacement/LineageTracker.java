@@ -111,7 +111,12 @@ public final class LineageTracker implements BackupOwnership {
         boolean mayHaveOlder = replacementState()
                 .filter(found -> !found.backedUp() || !found.clear().contains(location))
                 .isPresent();
-        return (mayHaveOlder || !state.recordedRestores().isEmpty()) && unscanned.contains(location);
+        return (mayHaveOlder || !state.recordedRestores().isEmpty()) && isUnscanned(location);
+    }
+
+    /** Tells whether this process has yet to scan a location. */
+    boolean isUnscanned(Location location) {
+        return unscanned.contains(location);
     }
 
     boolean isForeign(BackupEntry backup) {

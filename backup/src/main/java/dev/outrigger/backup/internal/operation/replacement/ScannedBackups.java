@@ -111,10 +111,17 @@ final class ScannedBackups {
      * Returns why the location raises the notice. One of the two lists has an element.
      *
      * @param unreadable the older backups whose manifest cannot be read, the oldest first
+     * @param mayBeReverted whether the volume may have gone back to a snapshot since the last scan
      */
-    NoticeCause noticeCause(List<BackupEntry> foreign, List<WriterIndexEntry> unreadable, LostNodeTables needed) {
-        // The first number stays. Otherwise a running copy of the node would cause a new loss each night.
-        Optional<Long> lastBefore = tracker.state().lastBeforeNotice(location).or(() -> lastOf(foreign, unreadable));
+    NoticeCause noticeCause(
+            List<BackupEntry> foreign,
+            List<WriterIndexEntry> unreadable,
+            LostNodeTables needed,
+            boolean mayBeReverted) {
+        // Otherwise the first number stays, since a running copy of the node would cause a new loss each night.
+        Optional<Long> lastBefore = Stream.concat(
+                        tracker.state().lastBeforeNotice(location).stream(), lastOf(foreign, unreadable).stream())
+                .reduce((first, last) -> mayBeReverted ? Math.max(first, last) : first);
         if (foreign.isEmpty()) {
             BackupId newest = unreadable.get(unreadable.size() - 1).id();
             return new NoticeCause(location, newest, Instant.EPOCH, true, LostNodeTables.NONE, lastBefore);
