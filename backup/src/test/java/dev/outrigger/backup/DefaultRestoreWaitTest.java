@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +30,7 @@ class DefaultRestoreWaitTest {
     @TempDir
     Path directory;
 
+    private final Hang hang = Hang.at(MemoryStore.Operation.LIST, "");
     private ReplaceableNode host;
     private TestNode node;
 
@@ -45,6 +45,7 @@ class DefaultRestoreWaitTest {
 
     @AfterEach
     void close() throws Exception {
+        hang.close();
         host.close();
     }
 
@@ -207,11 +208,7 @@ class DefaultRestoreWaitTest {
     @ValueSource(strings = {"fails", "hangs", "fails beside a full disk"})
     void aStoreWithoutAnAnswerDelaysReadinessByLessThan30Seconds(String store) throws Exception {
         loseTheDisk();
-        node.store()
-                .setHook(
-                        store.equals("hangs")
-                                ? StoreHooks.blocking(MemoryStore.Operation.LIST, "", new CountDownLatch(1))
-                                : StoreHooks.failingAlways());
+        node.store().setHook(store.equals("hangs") ? hang : StoreHooks.failingAlways());
         if (store.endsWith("full disk")) {
             TestFiles.write(host.state.resolve("..lineage.json.tmp/file"), "");
             Files.createDirectories(host.state.resolve(".probe/file"));

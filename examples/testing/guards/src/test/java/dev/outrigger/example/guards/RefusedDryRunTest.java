@@ -21,8 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** A route of the library that writes either has a dry run, or refuses a request for one. */
 final class RefusedDryRunTest {
 
-    private static final Set<String> WITH_DRY_RUN =
-            Set.of("POST /api/v1/restore", "POST /api/v1/gc", "DELETE /api/v1/backups", "DELETE /api/v1/backups/{id}");
+    private static final Set<String> WITH_DRY_RUN = Set.of(
+            "POST /api/v1/restore",
+            "POST /api/v1/acknowledgements",
+            "POST /api/v1/gc",
+            "DELETE /api/v1/backups",
+            "DELETE /api/v1/backups/{id}");
 
     @Test
     void eachOtherRouteThatWritesRefusesADryRun(@TempDir Path directory) throws Exception {
