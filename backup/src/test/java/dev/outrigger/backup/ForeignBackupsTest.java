@@ -358,6 +358,26 @@ class ForeignBackupsTest {
     }
 
     @Test
+    void aLaterDismissalOnTheOriginalDoesNotEndTheNoticeOfACopy() throws Exception {
+        host.loseTheDisk();
+        host.start();
+        host.backUp("doubtful");
+        try (ReplaceableNode copy = newCopy(builder -> builder)) {
+            TestFiles.remove(copy.state);
+            copy.start();
+            copy.restore("doubtful", "");
+            copy.kept();
+            node.delete("/replacement");
+            host.kept();
+
+            copy.restart();
+            copy.kept();
+
+            assertThat(copy.foreign(TEST_LOCATION)).containsOnly("doubtful");
+        }
+    }
+
+    @Test
     void aCopyWithAWrongClockDoesNotMakeTheOriginalWait() throws Exception {
         backUpOnACopy(builder -> {
             node.clock.jump(Duration.ofDays(-30));

@@ -163,7 +163,7 @@ record LineageState(
     /** Tells whether the tool has restored a backup that the node has not found yet, and no location shows that a table is missing. */
     boolean isPresumedRestored() {
         return recordedRestores.stream().anyMatch(RecordedRestore::isPresumed)
-                && isAllThatIsNeeded(restoredTables(each -> each.status() != RecordedRestore.Status.OTHER));
+                && isAllThatIsNeeded(restoredTables(RecordedRestore::mayBeReal));
     }
 
     /** Returns the new data, unless the backup tool has brought the old data back. */

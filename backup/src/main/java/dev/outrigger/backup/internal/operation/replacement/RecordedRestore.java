@@ -34,6 +34,12 @@ record RecordedRestore(
         PRESUMED,
         /** The tables have the data of the lost node. */
         REAL,
+        /**
+         * The backup was begun under a replacement notice. If a copy of the node dismisses its own notice later, that decides nothing here:
+         * an adoption would then include the backups that the copy has completed since the restore.
+         */
+        DOUBTFUL,
+
         /** The tables have other data than the lost node, or their origin is unknown. */
         OTHER
     }
@@ -52,6 +58,10 @@ record RecordedRestore(
 
     boolean isPresumed() {
         return status == Status.PRESUMED;
+    }
+
+    boolean mayBeReal() {
+        return status == Status.PRESUMED || status == Status.REAL;
     }
 
     RecordedRestore with(Optional<Location> found, Status next) {

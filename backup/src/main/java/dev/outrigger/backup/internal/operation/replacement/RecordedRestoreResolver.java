@@ -85,7 +85,9 @@ final class RecordedRestoreResolver {
             if ((adopts && isReal.test(each)) || (backup != null && !mayCountLater.test(backup))) {
                 return Optional.empty();
             }
-            Status status = isReal.test(each) ? Status.REAL : Status.OTHER;
+            Status otherwise =
+                    backup != null && backup.writer().equals(Optional.of(writer)) ? Status.DOUBTFUL : Status.OTHER;
+            Status status = isReal.test(each) ? Status.REAL : otherwise;
             return Optional.of(backup == null ? each : each.with(Optional.of(repository.location()), status));
         });
         return adopts ? verdict.real() : List.of();

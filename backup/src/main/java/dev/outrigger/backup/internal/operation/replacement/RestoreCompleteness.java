@@ -69,8 +69,10 @@ record RestoreCompleteness(boolean isComplete, boolean isReplaced, List<BackupEn
 
             Set<TableName> needed = lost.needed(shown).tables();
             if (writer.equals(own)) {
-                real = sources.stream()
-                        .filter(backup -> lost.doubt(backup) == Doubt.NONE)
+                real = restored.entrySet().stream()
+                        .filter(each -> each.getKey().status() != RecordedRestore.Status.DOUBTFUL)
+                        .map(Map.Entry::getValue)
+                        .filter(backup -> counts.test(backup) && lost.doubt(backup) == Doubt.NONE)
                         .toList();
                 Set<TableName> back = tablesFrom(restored, real::contains);
                 isComplete = !real.isEmpty()
