@@ -86,10 +86,18 @@ public sealed interface KeepReason {
      */
     record EarlierRule(Optional<KeepReason> reason) implements Safeguard {}
 
-    /** @param isBefore whether the backup is from before the fall. Otherwise it shows the fall */
+    /**
+     * A table has shrunk.
+     *
+     * @param isBefore whether the backup is from before the fall. Otherwise it shows the fall
+     */
     record Shrunk(ShrunkTables.Fall fall, boolean isBefore) implements Safeguard {}
 
-    /** @param restore the time of the first restore that has followed the backup */
+    /**
+     * There was a restore.
+     *
+     * @param restore the time of the first one that has followed the backup
+     */
     record BeforeRestore(Instant restore, Duration period) implements Safeguard {}
 
     /**
