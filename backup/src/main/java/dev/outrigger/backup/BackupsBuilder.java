@@ -651,8 +651,9 @@ public final class BackupsBuilder {
 
     /**
      * Reports whether this process has found none of the host's data, as on a new disk. A single node then
-     * {@linkplain #waitForRestore() waits for a restore} if it finds backups of its own writer that it does not remember.
-     * The report is stored until a restore or a dismissal, so call {@link #open()} before the engine creates its files.
+     * {@linkplain #waitForRestore() waits for a restore} if it finds backups of its own writer that it does not
+     * remember. The report is stored until a restore or a dismissal, so call {@link #open()} before the engine creates
+     * its files.
      *
      * <p>Default: {@code false}. If the source is a {@code DirectoryTables}, the library finds this out itself.
      */

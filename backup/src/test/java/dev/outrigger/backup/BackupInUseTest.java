@@ -143,6 +143,9 @@ class BackupInUseTest {
                 .isEqualTo("completed");
         assertThat(node.tables.contents(USERS).orElseThrow()).containsEntry("shards/0/data/c", "gamma");
         assertThat(markers()).isEmpty();
+        policy = BackupPolicy.at(TEST_LOCATION).keepLast(1);
+        node.restart();
+        node.clock.advance(Operator.AFTER_RESTORE);
         cleanUp();
         assertThat(ids()).containsExactly(newest);
     }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import static dev.outrigger.backup.Operator.AFTER_RESTORE;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -95,6 +96,7 @@ class BitRotTest {
 
             assertThat(node.delete(removalIn(operator.upkeep()))).isEqualTo("204 ");
             assertThat(operator.upkeep()).isEmpty();
+            node.clock.advance(AFTER_RESTORE);
             operator.backUp("b7");
             assertThat(operator.upkeep()).isEmpty();
             assertThat(operator.listed("retention")).containsOnlyKeys("b7");

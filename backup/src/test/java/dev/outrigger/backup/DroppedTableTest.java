@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import static dev.outrigger.backup.Operator.AFTER_RESTORE;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static dev.outrigger.backup.TestNode.awaitResponse;
 import static dev.outrigger.backup.TestNode.backupRequest;
@@ -178,6 +179,7 @@ class DroppedTableTest {
         node.await(job, "completed");
         assertThat(declarations()).isEmpty();
         node.tables.remove(ORDERS);
+        node.clock.advance(AFTER_RESTORE);
         backUp("later-3");
         assertThat(ids()).containsExactly("full", "later-3");
     }

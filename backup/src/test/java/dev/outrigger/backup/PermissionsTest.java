@@ -128,11 +128,14 @@ class PermissionsTest {
         table("7001/data/orders", "7001:7100", "2775");
         shell("cd 7001/data/orders; install -m 400 -o 7001 sub/rows jmx; chmod 555 sub/rows; chmod a-w sub");
 
-        assertCompleted(node(7001, "002", "data", "backup b1", "restore b1", "backup b2", "restore b2"));
+        assertCompleted(node(7001, "002", "data", "backup b1", "restore b1", "backup b2", "restore b2", "restore b2"));
 
         assertThat(shell("cd 7001/data/orders; stat -c '%a %g %n' . jmx sub sub/rows"))
                 .containsExactly("2770 7100 .", "400 7100 jmx", "2750 7100 sub", "550 7100 sub/rows");
-        assertThat(shell("find 7001/data/.outrigger -name rows")).isEmpty();
+        assertThat(shell("find 7001/data/.outrigger -name rows"))
+                .as("the oldest and the newest copy, since the read-only one between them is deleted")
+                .hasSize(2)
+                .allMatch(path -> path.contains("/set-aside/"));
     }
 
     @Test

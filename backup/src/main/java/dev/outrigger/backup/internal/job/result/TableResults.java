@@ -64,7 +64,11 @@ public record TableResults(List<Table> listed, String status, int omitted) {
         return ofRestore(tables, status, table -> Optional.empty());
     }
 
-    /** @param setAside returns where the table is that the restore has replaced */
+    /**
+     * Returns the results of the tables of a restore.
+     *
+     * @param setAside returns where the table is that the restore has replaced
+     */
     public static TableResults ofRestore(
             List<TableRestoreOutcome> tables, String status, Function<TableName, Optional<Path>> setAside) {
         return of(tables, status, table -> Table.of(table, Optional.empty(), setAside.apply(table.name())));

@@ -65,7 +65,7 @@ final class RecordedRestoreResolver {
         // Without a notice, only a hold tells that data may be lost.
         NavigableSet<Long> holds =
                 tracker.state().noticeCauses().isEmpty() && !tracker.state().hasNotice()
-                        ? DataLossHistory.read(repository, writer).openHolds()
+                        ? DataLossHistory.readOpenHolds(repository, writer)
                         : new TreeSet<>();
         endShardLosses(repository, restored);
         Predicate<BackupEntry> isLost = backup -> tracker.isForeign(backup) || holds.ceiling(backup.sequence()) != null;

@@ -57,6 +57,16 @@ public final class DataLossHistory {
         return new DataLossHistory(records);
     }
 
+    /** Returns the {@link #openHolds}. Needs only one request if there is no hold, as usual. */
+    public static NavigableSet<Long> readOpenHolds(BackupRepository repository, WriterName writer) throws IOException {
+        return repository
+                        .records()
+                        .list(HoldName.class, HoldName.prefix(writer))
+                        .isEmpty()
+                ? new TreeSet<>()
+                : read(repository, writer).openHolds();
+    }
+
     <T extends RecordName> Stream<T> all(Class<T> kind) {
         return records.stream().filter(kind::isInstance).map(kind::cast);
     }

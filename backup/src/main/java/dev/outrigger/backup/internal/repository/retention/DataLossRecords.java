@@ -25,7 +25,7 @@ public record DataLossRecords(BackupRepository repository, WriterName writer) {
 
     /** Ends the open holds with some sequence numbers, so that later backups are real. */
     public void closeHolds(LongPredicate which) throws IOException {
-        for (long sequence : DataLossHistory.read(repository, writer).openHolds()) {
+        for (long sequence : DataLossHistory.readOpenHolds(repository, writer)) {
             if (which.test(sequence)) {
                 repository
                         .records()
