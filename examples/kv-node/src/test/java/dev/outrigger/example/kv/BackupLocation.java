@@ -95,7 +95,10 @@ interface BackupLocation extends AutoCloseable {
                     || name.startsWith(backup.id + "-cluster-verified"));
         }
         leftovers.removeAll(known);
-        leftovers.removeIf(name -> name.endsWith(".index") || name.endsWith("~proven.json") || isFinalTombstone(name));
+        leftovers.removeIf(name -> name.endsWith(".index")
+                || name.contains("~keep~")
+                || name.endsWith("~proven.json")
+                || isFinalTombstone(name));
         return leftovers;
     }
 

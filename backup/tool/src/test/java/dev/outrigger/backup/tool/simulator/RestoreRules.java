@@ -51,12 +51,24 @@ record RestoreRules(World world) {
                 .filter(restore -> !restore.latest.isBefore(backup.time))
                 .findFirst();
         require(
-                node.volume.pastRestores.stream().noneMatch(restore -> backup.time.isBefore(restore.earliest))
+                node.volume.pastRestores.stream()
+                                .noneMatch(restore -> backup.time.isBefore(restore.earliest)
+                                        && !mayFollowDeletion(restore, node, backup))
                         || !world.clock
                                 .instant()
                                 .isBefore(first.orElseThrow().earliest.plus(WEEK)),
                 "retention has deleted a backup within 7 days of the first restore after it",
                 backup + " of " + backup.time + " at " + world.clock.instant());
+    }
+
+    /** A restore waits for a running backup, whose cleanup may then delete before any table is replaced. The history sees both at once. */
+    private boolean mayFollowDeletion(Restore restore, Node node, Backup deleted) {
+        return node.wasBackingUp
+                && restore.earliest.equals(world.observedAt)
+                && RetentionRules.newer(deleted, world.ofWriter().stream())
+                        .anyMatch(newer -> newer.tables.values().stream()
+                                .noneMatch(table ->
+                                        table.isRestored() && table.side().equals(restore.id)));
     }
 
     boolean allows(Node node, Backup backup) {
