@@ -196,6 +196,10 @@ class BackupsBeforeRestoreTest {
         backUpLater("after");
 
         assertThat(host.backups()).contains("between");
+
+        host.advance(Duration.ofDays(7));
+        host.operator.run("/gc");
+        assertThat(host.backups()).containsOnly("after");
     }
 
     @ParameterizedTest

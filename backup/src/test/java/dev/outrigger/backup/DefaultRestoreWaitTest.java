@@ -183,6 +183,20 @@ class DefaultRestoreWaitTest {
     }
 
     @Test
+    void aHostWhoseBackupHasNoFileMayReportAnEmptyStartAgain() throws Exception {
+        try (ConfiguredNode own = new ConfiguredNode(directory.resolve("own"))) {
+            own.node.tables.put("orders", Map.of());
+            own.node.tables.put("users", Map.of());
+            own.start(builder -> builder.policy(host.policy).startedEmpty(true));
+            own.operator.backUp("empty");
+
+            own.start(builder -> builder.policy(host.policy).startedEmpty(true));
+
+            assertThat(own.node.sidecar.gates).allMatch(ReadinessGate::isOpen);
+        }
+    }
+
+    @Test
     void tablesThatDrainByDesignMayBeEmptyAtTheStart() throws Exception {
         host.policy = host.policy.mayShrink("orders", "users");
         host.close();

@@ -6,7 +6,6 @@ import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.Retries;
-import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
@@ -98,11 +97,7 @@ public final class BackupTask extends JobAttempt {
                 outcome.outcome().label());
         services.missing().completed(request, hasLookedForLast);
         services.toolRestores().backedUp();
-        services.filledTables()
-                .look(outcome.tables().stream()
-                        .filter(table -> table.error().isEmpty())
-                        .map(ManifestTable::name)
-                        .toList());
+        services.filledTables().backedUp(outcome.tables());
         services.metrics().recordBackup(request, result, control.task().createdAt());
         JobServices.followUp(
                 request.location(),

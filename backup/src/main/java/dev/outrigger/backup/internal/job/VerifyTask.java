@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.job;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.operation.verify.VerificationRecorder;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Verifies one backup, the newest of this writer, or all at a location. A damaged backup is a result of the task, not a failure. */
@@ -86,12 +88,20 @@ public final class VerifyTask extends StoredBackupTask {
         }
     }
 
-    /** Prefers a backup that has the pieces of all tables. A later one by hand may share none with the series. */
+    /** Prefers a backup with all tables in the newest series. A later one by hand may share none with the series. */
     private Optional<BackupId> newest(BackupRepository repository) throws IOException {
         WriterBackups backups = new WriterBackups(context, repository, context.writer());
-        Optional<BackupId> ofSeries =
-                backups.newestGood(backup -> backup.series().isPresent() && backup.isOfAllTables());
-        return ofSeries.isPresent() ? ofSeries : backups.newestGood();
+        AtomicReference<Optional<SeriesId>> current = new AtomicReference<>(Optional.empty());
+        Optional<BackupId> whole = backups.newestGood(backup -> {
+            Optional<SeriesId> series = current.updateAndGet(newer -> newer.or(backup::series));
+            return series.isPresent() && series.equals(backup.series()) && backup.isOfAllTables();
+        });
+        if (whole.isPresent()) {
+            return whole;
+        }
+        Optional<BackupId> incremental =
+                backups.newestGood(backup -> backup.series().isPresent());
+        return incremental.isPresent() ? incremental : backups.newestGood();
     }
 
     private TaskResult verify(BackupId backup, BackupRepository repository)

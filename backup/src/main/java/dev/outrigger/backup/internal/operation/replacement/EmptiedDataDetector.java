@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.host.FilesAtStart;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.log.Log;
@@ -86,6 +87,22 @@ public final class EmptiedDataDetector {
      * @param copied the tables that were just backed up or restored. Only these may count as empty from now on
      */
     public void look(List<TableName> copied) {
+        look(copied, copied);
+    }
+
+    /** Notes which tables have files, after a backup. */
+    public void backedUp(List<ManifestTable> tables) {
+        List<ManifestTable> completed =
+                tables.stream().filter(table -> table.error().isEmpty()).toList();
+        look(
+                completed.stream().map(ManifestTable::name).toList(),
+                completed.stream()
+                        .filter(table -> table.shards().stream().anyMatch(shard -> shard.entries() > 0))
+                        .map(ManifestTable::name)
+                        .toList());
+    }
+
+    private void look(List<TableName> copied, List<TableName> withFiles) {
         try {
             if (isStarting) {
                 tracker.save();
@@ -99,8 +116,10 @@ public final class EmptiedDataDetector {
                 filled.addAll(directory.filled(reserved));
             }
             if (directories.isEmpty() && isEmptyByHost.isPresent()) {
-                filled.addAll(
-                        copied); // Only its backups and restores show which tables a host with its own source has.
+                // Only its backups and restores show which tables of a host with its own source have files.
+                filled.addAll(tracker.state().filled());
+                copied.forEach(filled::remove);
+                filled.addAll(withFiles);
             }
             tracker.tablesSeen(filled, copied);
         } catch (IOException e) {

@@ -56,7 +56,7 @@ final class RestoreRecorder {
     void record() {
         Instant now = clock.instant();
         unscanned.addAll(locations);
-        tracker.restoreTimesChanged(times -> times.withNext(now).expiredBefore(now.minus(protection)));
+        tracker.restoreTimesChanged(times -> times.with(now).expiredBefore(now.minus(protection)));
     }
 
     /** Tells whether a location may have backups from before the last restore that are dated after it. */

@@ -40,12 +40,6 @@ record RestoreTimes(NavigableSet<Instant> times, Instant forgottenBefore) {
         return new RestoreTimes(more, forgottenBefore);
     }
 
-    /** Adds a restore behind all others. The stamps have the latest time, so an earlier one would not count for the backups since then. */
-    RestoreTimes withNext(Instant now) {
-        return with(
-                latest().map(last -> last.plusMillis(1)).filter(now::isBefore).orElse(now));
-    }
-
     /** Dates a restore no earlier than a backup that it has followed. The clock that dated the backup may have been ahead. */
     RestoreTimes following(Instant backup) {
         return anyFollows(backup) ? this : with(backup);

@@ -50,7 +50,9 @@ public record DataLossRecords(BackupRepository repository, WriterName writer) {
 
         DataLossHistory history = DataLossHistory.read(repository, writer);
         Stream<RecordName> holds = history.all(HoldName.class)
-                .filter(hold -> hold.sequence() >= after && hold.restored().orElse(last) <= last)
+                .filter(hold -> hold.restored()
+                        .map(restored -> hold.sequence() >= after && restored <= last)
+                        .orElse(true))
                 .map(RecordName.class::cast);
         Stream<InterimRecordName> interims = history.all(InterimRecordName.class)
                 .filter(interim -> interim.sequence() >= after && interim.restored() <= last);

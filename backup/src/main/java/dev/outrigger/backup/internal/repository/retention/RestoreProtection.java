@@ -38,15 +38,23 @@ public record RestoreProtection(Set<Instant> restores, Duration period, Instant 
         backups.forEach(backup -> lastRestoreBefore(backup).ifPresent(times::add));
         Map<BackupId, BeforeRestore> kept = new HashMap<>();
         for (WriterBackup backup : backups) {
-            // The stamp orders a backup after its restore even if the clock was behind.
-            NavigableSet<Instant> later = lastRestoreBefore(backup)
-                    .map(restore -> times.tailSet(restore, false))
-                    .orElse(times);
-            Optional.ofNullable(later.ceiling(backup.contents().time()))
+            times.tailSet(backup.contents().time()).stream()
+                    .filter(restore -> !precedes(restore, backup))
+                    .findFirst()
                     .filter(restore -> restore.isAfter(now.minus(period)))
                     .ifPresent(restore -> kept.put(backup.id(), new BeforeRestore(restore, period)));
         }
         return kept;
+    }
+
+    /**
+     * Tells whether the stamp shows that a restore was before a backup, whatever their dates say. A clock that was ahead leaves its date in
+     * all later stamps, so the restores since its correction must still count.
+     */
+    private boolean precedes(Instant restore, WriterBackup backup) {
+        return lastRestoreBefore(backup)
+                .filter(last -> restore.equals(last) || (restore.isBefore(last) && restore.isAfter(now)))
+                .isPresent();
     }
 
     private static Optional<Instant> lastRestoreBefore(WriterBackup backup) {

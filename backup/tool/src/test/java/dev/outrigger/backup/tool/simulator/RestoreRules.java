@@ -5,6 +5,7 @@ import static dev.outrigger.backup.tool.simulator.Rules.require;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** A backup stays for 7 days after the first restore that followed it. Later restores extend nothing. */
@@ -46,14 +47,14 @@ record RestoreRules(World world) {
     }
 
     /** A node need not know what was restored on another disk. */
-    void checkDeleted(Node node, Backup backup) {
+    void checkDeleted(Node node, Backup backup, List<Backup> before) {
         Optional<Restore> first = world.restores.stream()
                 .filter(restore -> !restore.latest.isBefore(backup.time))
                 .findFirst();
         require(
                 node.volume.pastRestores.stream()
                                 .noneMatch(restore -> backup.time.isBefore(restore.earliest)
-                                        && !mayFollowDeletion(restore, node, backup))
+                                        && !mayFollowDeletion(restore, node, backup, before))
                         || !world.clock
                                 .instant()
                                 .isBefore(first.orElseThrow().earliest.plus(WEEK)),
@@ -62,10 +63,11 @@ record RestoreRules(World world) {
     }
 
     /** A restore waits for a running backup, whose cleanup may then delete before any table is replaced. The history sees both at once. */
-    private boolean mayFollowDeletion(Restore restore, Node node, Backup deleted) {
+    private boolean mayFollowDeletion(Restore restore, Node node, Backup deleted, List<Backup> before) {
         return node.wasBackingUp
                 && restore.earliest.equals(world.observedAt)
                 && RetentionRules.newer(deleted, world.ofWriter().stream())
+                        .filter(newer -> !before.contains(newer))
                         .anyMatch(newer -> newer.tables.values().stream()
                                 .noneMatch(table ->
                                         table.isRestored() && table.side().equals(restore.id)));

@@ -38,6 +38,7 @@ record RetentionRules(World world) {
                             || !volume.owned.contains(backup))
                     .toList();
             checkDisplacement(node, backup, newer);
+            new RestoreRules(world).checkDeleted(node, backup, before);
         }
     }
 
@@ -61,7 +62,6 @@ record RetentionRules(World world) {
                 backup);
         new StricterRuleRules(world).checkDeleted(backup, real);
         new ShrinkRules(world).checkDeleted(node, backup);
-        new RestoreRules(world).checkDeleted(node, backup);
     }
 
     /**
