@@ -202,7 +202,8 @@ final class KeptBackupsTest {
         Switch.NO_TRANSFERS.on(directory.resolve("one"));
         one().post("/api/v1/backup?wait=0", request(Place.IDS, "running"));
         await().until(() -> Place.IDS.location().names().contains("running-cluster-inprogress.json"));
-        try (NodeProcess second = launch("twin").awaitReadiness()) {
+        try (NodeProcess second = launch("twin")) {
+            second.awaitService(); // It has no data and finds backups under its name, so it does not get ready.
             backUp(second, Place.IDS, "second");
         }
         Switch.NO_TRANSFERS.off(directory.resolve("one"));
