@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -39,8 +40,8 @@ public final class UpkeepCheck implements HealthCheck {
     /** How long a call waits for scans: enough for a small directory, well below the check's timeout. The next call reports slower scans. */
     private static final Duration PATIENCE = Duration.ofMillis(100);
 
-    /** Leaves room for the closing sentence below the length at which the action of a health result is truncated. */
-    private static final int MAX_ACTION_CHARS = 950;
+    /** Leaves room for the closing sentence below the length at which the texts of a health result are truncated. */
+    private static final int MAX_TEXT_CHARS = 950;
 
     private final JobServices services;
     private final List<MonitoredLocation> locations;
@@ -102,24 +103,22 @@ public final class UpkeepCheck implements HealthCheck {
         problems.addAll(checkJobs());
         HealthResult result = problems.isEmpty()
                 ? HealthResult.healthy()
-                : HealthResult.unhealthy(Sentences.join(
-                                problems.stream().map(UpkeepProblem::cause).toArray(String[]::new)))
-                        .withAction(action(problems));
+                : HealthResult.unhealthy(join(problems, UpkeepProblem::cause, "There are further problems."))
+                        .withAction(join(problems, UpkeepProblem::remedy, "The check then names the next step."));
         return notes.isEmpty() ? result : result.withDetail("notes", String.join("; ", notes));
     }
 
-    /** Joins as many whole remedies as fit into an action. Truncating one would break the request that it names. */
-    private static String action(List<UpkeepProblem> problems) {
-        String action = "";
-        for (String remedy :
-                problems.stream().map(UpkeepProblem::remedy).distinct().toList()) {
-            String longer = Sentences.join(action, remedy);
-            if (!action.isEmpty() && longer.length() > MAX_ACTION_CHARS) {
-                return Sentences.join(action, "The check then names the next step.");
+    /** Joins as many whole texts as fit. Truncating one would drop the backup or break the request that it names. */
+    private static String join(List<UpkeepProblem> problems, Function<UpkeepProblem, String> part, String ifMore) {
+        String joined = "";
+        for (String text : problems.stream().map(part).distinct().toList()) {
+            String longer = Sentences.join(joined, text);
+            if (!joined.isEmpty() && longer.length() > MAX_TEXT_CHARS) {
+                return Sentences.join(joined, ifMore);
             }
-            action = longer;
+            joined = longer;
         }
-        return action;
+        return joined;
     }
 
     /** Returns the problems of recurring jobs. Also submits a new cleanup where retention has failed. */
