@@ -27,8 +27,8 @@ class AccidentsTest {
     @Test
     void theClusterKeepsItsBackupsAndNamesEachAccident(@TempDir Path directory) throws IOException {
         Path root = Files.createDirectory(directory.resolve("accidents"));
-        try (ClusterProcesses started = ClusterProcesses.ofThree(
-                directory, "--backup-root=" + root, "--backup-minutes=1d", "--backup-keep=2")) {
+        try (ClusterProcesses started =
+                ClusterProcesses.ofThree(directory, "--backup-root=" + root, "--backup-minutes=1d")) {
             cluster = started;
             client = new BackupClient(cluster, root.toString());
             for (int key = 0; key < 64; key++) {
@@ -44,16 +44,17 @@ class AccidentsTest {
             backUp("n3", "e1");
             backUp("n1", "e2");
             backUp("n2", "e3");
-            awaitFinding("n2", "That keeps the backup");
-            assertThat(client.backups("n2")).contains("real-2");
 
-            restart("n3", "--backup-keep=1");
+            cluster.names().forEach(member -> restart(member, "--backup-keep=2"));
             awaitFinding("n3", "has become stricter");
-            assertThat(client.backups("n3")).contains("real-2", "e2", "e3");
+            assertThat(client.backups("n3")).hasSize(5);
 
-            assertThat(Http.post(cluster.ops("n3"), ACKNOWLEDGEMENTS, "{\"reasons\":[\"shrunk-table\"]}")
-                            .statusCode())
-                    .isEqualTo(200);
+            acknowledge("n3", "stricter-rule");
+            await().untilAsserted(() ->
+                    assertThat(client.backups("n1")).contains("real-2").doesNotContain("e1"));
+            awaitFinding("n3", "has shrunk");
+
+            acknowledge("n2", "shrunk-table");
             await().untilAsserted(() -> assertThat(client.backups("n1")).containsExactly("e3", "e2"));
 
             Files.move(root, directory.resolve("unmounted"));
@@ -74,6 +75,12 @@ class AccidentsTest {
         assertThat(client.awaitEnd(coordinator, job).string("state"))
                 .as(() -> client.record(coordinator, job))
                 .isEqualTo("completed");
+    }
+
+    private void acknowledge(String member, String reason) {
+        assertThat(Http.post(cluster.ops(member), ACKNOWLEDGEMENTS, "{\"reasons\":[\"" + reason + "\"]}")
+                        .body())
+                .contains("\"reason\":\"" + reason + "\"");
     }
 
     private String findings(String member) {
