@@ -104,9 +104,7 @@ class SeaweedFsBackupsTest {
             assertThat(operator.listed("status")).containsOnlyKeys("oldest", "empty", "next");
             assertThat(operator.listed("retention").values()).noneMatch(text -> text.contains("may be empty"));
 
-            settings.set(ConfiguredNode.settings("keep-yearly=none"));
-            at.node.restart();
-            operator.run("/gc");
+            assertThat(operator.acknowledge("stricter-rule")).hasSize(1);
             assertThat(operator.listed("status")).containsOnlyKeys("next");
         }
     }
