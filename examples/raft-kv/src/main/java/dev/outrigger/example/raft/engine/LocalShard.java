@@ -8,6 +8,7 @@ import dev.outrigger.example.kv.store.StoreException.Reason;
 import dev.outrigger.example.raft.store.Directories;
 import dev.outrigger.example.raft.store.LogPosition;
 import dev.outrigger.example.raft.store.ReplicaDirectory;
+import dev.outrigger.example.raft.store.ReplicaStore;
 import dev.outrigger.example.raft.store.ReplicatedState;
 import dev.outrigger.example.raft.store.ShardCommand;
 import dev.outrigger.example.raft.store.ShardState;
@@ -67,7 +68,11 @@ public final class LocalShard {
     public ShardCheckpoint checkpoint(Path directory) {
         router.catchUp(group);
         try {
-            LogPosition at = state().store().checkpoint(directory);
+            ReplicaStore store = state().store();
+            // Otherwise the backup of an emptied shard is as large as a real one, and retention takes it for the last
+            // good one.
+            store.freeDeletedRanges();
+            LogPosition at = store.checkpoint(directory);
             return new ShardCheckpoint(id, directory, at.term(), at.index());
         } catch (IOException e) {
             throw new StoreException(Reason.FAILED, group + ": no checkpoint could be made", e);

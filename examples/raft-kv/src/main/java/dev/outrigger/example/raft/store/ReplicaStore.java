@@ -8,6 +8,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -132,6 +134,27 @@ public final class ReplicaStore implements AutoCloseable {
         } finally {
             writeLock.unlock();
         }
+    }
+
+    /**
+     * Frees the space of the ranges of keys that were deleted, if there are any. That can take long, and entries are applied meanwhile.
+     *
+     * @throws IOException if the database fails or is closed
+     */
+    public void freeDeletedRanges() throws IOException {
+        read(database -> {
+            flush(database);
+            boolean hasDeletedRanges = database.getPropertiesOfAllTables().values().stream()
+                    .anyMatch(file -> file.getNumRangeDeletions() > 0);
+            if (hasDeletedRanges) {
+                // Unless it is forced, a file that only moves to the last level keeps its deletions.
+                try (CompactRangeOptions options = new CompactRangeOptions()
+                        .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized)) {
+                    database.compactRange(database.getDefaultColumnFamily(), null, null, options);
+                }
+            }
+            return hasDeletedRanges;
+        });
     }
 
     /**

@@ -47,17 +47,7 @@ public final class ShardState implements ReplicatedState {
         if (command instanceof ShardCommand.Install install) {
             return install(entry, install);
         }
-        byte[] reply = store.apply(entry, (rocks, batch) -> stage(command, rocks, batch));
-        if (command instanceof ShardCommand.Clear) {
-            store.read(ShardState::freeDeletedRows);
-        }
-        return reply;
-    }
-
-    /** Until a compaction, a backup of the emptied shard is as large as a real one, and retention would take it for the last good one. */
-    private static boolean freeDeletedRows(RocksDB rocks) throws RocksDBException {
-        rocks.compactRange();
-        return true;
+        return store.apply(entry, (rocks, batch) -> stage(command, rocks, batch));
     }
 
     @Override

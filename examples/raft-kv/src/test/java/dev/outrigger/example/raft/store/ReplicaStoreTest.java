@@ -8,11 +8,15 @@ import dev.outrigger.example.kv.store.TableFileVerifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDBException;
 
 class ReplicaStoreTest {
@@ -197,6 +201,36 @@ class ReplicaStoreTest {
         Files.write(newest, content);
 
         assertThatThrownBy(() -> Directories.verifyNewFiles(second, verifier)).hasMessageEndingWith("is damaged");
+    }
+
+    @Test
+    void aDeletedRangeIsFreedOnceAlsoAfterARestart() throws IOException {
+        byte[] value = new byte[1_000_000];
+        new Random(1).nextBytes(value);
+        try (ReplicaStore store = ReplicaStore.open(resources, home)) {
+            put(store, 1, "a", Base64.getEncoder().encodeToString(value));
+            store.checkpoint(directory.resolve("full"));
+            store.apply(new LogPosition(1, 2), (rocks, batch) -> {
+                batch.deleteRange(key("a"), key("z"));
+                return NOTHING;
+            });
+        }
+
+        try (ReplicaStore store = ReplicaStore.open(resources, home)) {
+            assertThat(tableFileSizes(store)).anyMatch(bytes -> bytes > 1_000_000);
+            store.freeDeletedRanges();
+            assertThat(tableFileSizes(store)).singleElement().matches(bytes -> bytes < 10_000);
+
+            put(store, 3, "b", "1");
+            store.freeDeletedRanges();
+            assertThat(tableFileSizes(store)).as("nothing is compacted again").hasSize(2);
+        }
+    }
+
+    private static List<Long> tableFileSizes(ReplicaStore store) throws IOException {
+        return store.read(rocks -> rocks.getLiveFilesMetaData().stream()
+                .map(LiveFileMetaData::size)
+                .toList());
     }
 
     @Test
