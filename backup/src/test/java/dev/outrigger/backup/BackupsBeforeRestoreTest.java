@@ -202,6 +202,25 @@ class BackupsBeforeRestoreTest {
         assertThat(host.backups()).containsOnly("after");
     }
 
+    @Test
+    void aRestoreAfterTheClockWasSetBackKeepsTheBackupsSinceAnEarlierOne() throws Exception {
+        runTheOriginal("keep-last=1");
+        host.setClock(Duration.ofDays(1));
+        restore();
+        backUpLater("between");
+        host.setClock(Duration.ofDays(-1));
+
+        restore();
+        host.advance(Duration.ofDays(2));
+        backUpLater("after");
+
+        assertThat(host.backups()).containsOnly("b4", "between", "after");
+
+        host.advance(Duration.ofDays(7));
+        host.operator.run("/gc");
+        assertThat(host.backups()).containsOnly("after");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("slow")

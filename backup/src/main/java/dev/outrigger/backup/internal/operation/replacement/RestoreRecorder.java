@@ -29,6 +29,9 @@ final class RestoreRecorder {
     /** The locations that were not scanned since the last restore. */
     private final Set<Location> unscanned = ConcurrentHashMap.newKeySet();
 
+    /** Whether the clock showed the last restore no later than an earlier one. The stamps then do not tell which backups have followed it. */
+    private volatile boolean wasClockBehind;
+
     /** Guarded by this. */
     private final Deque<RestoreId> recorded = new ArrayDeque<>();
 
@@ -55,6 +58,7 @@ final class RestoreRecorder {
 
     void record() {
         Instant now = clock.instant();
+        wasClockBehind = tracker.state().lineage().restoreTimes().anyFollows(now);
         unscanned.addAll(locations);
         tracker.restoreTimesChanged(times -> times.with(now).expiredBefore(now.minus(protection)));
     }
@@ -70,8 +74,8 @@ final class RestoreRecorder {
             Optional<Instant> latest = tracker.state().lineage().restoreTimes().latest();
             backups.stream()
                     .filter(backup -> !tracker.isForeign(backup))
-                    .filter(backup ->
-                            !backup.stamp().flatMap(LineageStamp::restoredAt).equals(latest))
+                    .filter(backup -> wasClockBehind
+                            || !backup.stamp().flatMap(LineageStamp::restoredAt).equals(latest))
                     .map(BackupEntry::time)
                     .max(Comparator.naturalOrder())
                     .ifPresent(newest -> tracker.restoreTimesChanged(times -> times.following(newest)));

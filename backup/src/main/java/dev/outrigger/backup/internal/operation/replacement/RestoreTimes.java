@@ -30,8 +30,8 @@ record RestoreTimes(NavigableSet<Instant> times, Instant forgottenBefore) {
         return times.isEmpty() ? Optional.empty() : Optional.of(times.last());
     }
 
-    boolean anyFollows(Instant backup) {
-        return times.ceiling(backup) != null;
+    boolean anyFollows(Instant time) {
+        return times.ceiling(time) != null;
     }
 
     RestoreTimes with(Instant time) {
