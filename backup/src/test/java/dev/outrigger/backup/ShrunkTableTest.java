@@ -151,6 +151,25 @@ class ShrunkTableTest {
     }
 
     @Test
+    void manyShrunkTablesHideNoDamage() throws Exception {
+        host.start("keep-last=1");
+        List<String> tables = List.of("t1", "t2", "t3", "t4", "t5", "t6");
+        for (String table : tables) {
+            fill(table, 2_000);
+        }
+        backUp("real");
+        for (String table : tables) {
+            fill(table, 0);
+        }
+        backUp("empty");
+        host.node.backUp("newest");
+        host.node.store().delete(new ObjectName("shard-0-users-newest.tar.zst"));
+        host.operator.verify("newest");
+
+        assertThat(host.operator.upkeep()).contains("Backup newest at", "has shrunk", "There are further problems.");
+    }
+
+    @Test
     void acceptingALowerRuleDoesNotGiveUpAShrunkTable() throws Exception {
         host.start("keep-last=9");
         emptyTheOrders();

@@ -54,8 +54,9 @@ public final class CleanupTask extends StoredBackupTask {
             return removeFiles(one.id(), repository);
         }
         Optional<BackupSelection> selection = request.selection();
-        Optional<RetentionRule> rule =
-                selection.isPresent() ? Optional.empty() : services.policies().activeRetention(request.location());
+        Optional<RetentionRule> rule = selection.isPresent()
+                ? Optional.empty()
+                : services.policies().active(request.location()).flatMap(RetentionRule::of);
         Long lastCleanup = null;
         if (!request.dryRun()) {
             services.repositories().probe(repository);

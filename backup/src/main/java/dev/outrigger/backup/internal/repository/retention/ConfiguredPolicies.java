@@ -120,11 +120,6 @@ public record ConfiguredPolicies(List<BackupPolicy> policies, boolean pauseSet, 
         }
     }
 
-    /** Returns the retention rule that may delete backups at a location now. */
-    public Optional<RetentionRule> activeRetention(Location location) {
-        return suspension().isPresent() ? Optional.empty() : retention(location);
-    }
-
     /** Returns how many backups of a rule share their pieces at a location; 0 if they are full backups. */
     public int seriesLength(Location location, RuleName rule) {
         return at(location)
