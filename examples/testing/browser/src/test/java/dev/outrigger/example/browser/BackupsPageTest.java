@@ -31,6 +31,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The views of backups, on a node with two locations whose tables are directories with one file. */
 @Tag("slow")
@@ -184,8 +186,10 @@ class BackupsPageTest {
         start("node-1");
     }
 
-    @Test
-    void theLargestWordsTellOfLostData() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"true, bad", "false, warn"})
+    void theLargestWordsTellOfLostData(boolean waitsByDefault, String tone) throws Exception {
+        settings = waitsByDefault ? Map.of() : Map.of("backup-wait-for-restore", "false");
         write("old", "orders");
         start("node-1");
         backUp("real", "near");
@@ -193,7 +197,7 @@ class BackupsPageTest {
         await().until(() -> send("GET", "/replacement", "").contains("real"));
         open("#/", "#replacement");
         assertThat(browser.text("#verdict h1")).endsWith("This node may have lost its data");
-        browser.await(() -> browser.count("#verdict.warn") == 1);
+        browser.await(() -> browser.count("#verdict." + tone) == 1);
         assertThat(browser.text("#replacement"))
                 .contains("If data is missing, restore from", "real", "GMT+5:30", "1 table")
                 .doesNotContain("bytes", "file:", "replaces")
