@@ -742,7 +742,7 @@
             </properties>
         </profile>
 
-        <!-- The second level: tests with real processes and clients. They run one at a time, except in the module backup. -->
+        <!-- The second level: tests with real processes and clients. They run one at a time, except in the modules backup and guards. -->
         <profile>
             <id>integration</id>
             <build>

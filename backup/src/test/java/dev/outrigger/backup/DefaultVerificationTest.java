@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +129,7 @@ class DefaultVerificationTest {
     }
 
     @Test
+    @Tag("slow")
     void aBucketIsReadEvery30DaysFromTheUpgradeOnAndNoCheckFails() throws Exception {
         try (ConfiguredNode configured = new ConfiguredNode(directory)) {
             configured.start(INCREMENTAL, "verify-at=none");

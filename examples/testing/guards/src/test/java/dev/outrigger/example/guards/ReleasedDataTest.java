@@ -254,6 +254,7 @@ final class ReleasedDataTest {
 
     @ParameterizedTest
     @MethodSource(RELEASES)
+    @Tag("slow")
     void aNodeListsTheSecrets(String release) throws Exception {
         sample = ReleaseSample.unpack(release, "kv", directory);
         start("--keystore-password-file=" + passwordFile(PASSWORD));
