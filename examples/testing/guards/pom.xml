@@ -60,8 +60,8 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-failsafe-plugin</artifactId>
                     <configuration>
-                        <!-- No integration test of this module needs the machine for itself. -->
-                        <forkCount>${forkCount}</forkCount>
+                        <!-- The integration tests share no classes that they have read, and none needs the machine for itself. -->
+                        <forkCount>2</forkCount>
                     </configuration>
                 </plugin>
             </plugins>

@@ -34,6 +34,9 @@ final class LocationProblemScan {
     /** One loss is normal until the restore, and the replacement notice already reports it. */
     private static final int MAX_LOSSES = 1;
 
+    /** Each of thousands of tables can shrink at once, and a check has room for a few. */
+    private static final int MAX_PROBLEMS = 5;
+
     private static final String REMEDY_FOR_DAMAGE =
             "Put back an intact copy of that manifest. If there is none, make a new"
                     + " backup, and then delete the damaged one with last=true, which skips the check for the last copy of a table.";
@@ -43,7 +46,7 @@ final class LocationProblemScan {
     private final BackupRepository repository;
     private final Location location;
     private final List<UpkeepProblem> found = new ArrayList<>();
-    private final List<RetentionFindings.Entry> findings = new ArrayList<>();
+    private final List<Finding> findings = new ArrayList<>();
     private final Set<TableName> tables = new HashSet<>();
 
     LocationProblemScan(JobServices services, BackupRepository repository) {
@@ -67,15 +70,7 @@ final class LocationProblemScan {
         if (policy.isPresent()) {
             findInBackups(policy.get());
         }
-        // These come last, since a check has room for a few problems, and the route for acknowledgements lists them
-        // all.
-        findings.stream()
-                .filter(RetentionFindings.Entry::keepsBackup)
-                .map(RetentionFindings.Entry::finding)
-                .forEach(finding -> found.add(new UpkeepProblem(finding.message(), remedy(finding))));
-        return new Result(
-                List.copyOf(found),
-                findings.stream().map(RetentionFindings.Entry::finding).toList());
+        return new Result(List.copyOf(found), List.copyOf(findings));
     }
 
     private void findInBackups(BackupPolicy policy) throws IOException {
@@ -161,7 +156,12 @@ final class LocationProblemScan {
         BackupSummaryCache remembered = services.metrics().at(location).ownBackups();
         try {
             RetentionFindings read = RetentionFindings.read(context, repository, policy, remembered);
-            findings.addAll(read.entries());
+            for (RetentionFindings.Entry entry : read.entries()) {
+                findings.add(entry.finding());
+                if (entry.keepsBackup() && found.size() < MAX_PROBLEMS) {
+                    found.add(new UpkeepProblem(entry.finding().message(), remedy(entry.finding())));
+                }
+            }
             return read.backups();
         } catch (UnreadableKeepRecordException e) {
             found.add(new UpkeepProblem(

@@ -96,12 +96,11 @@ public final class UpkeepCheck implements HealthCheck {
         services.missing()
                 .items()
                 .forEach(item -> problems.add(new UpkeepProblem(item.finding().message(), item.remedy())));
-        problems.addAll(checkJobs());
         List<String> notes = new ArrayList<>();
         for (MonitoredLocation each : locations) {
             each.problems().ifPresentOrElse(problems::addAll, () -> notes.add(each.location() + " is not read yet"));
         }
-
+        problems.addAll(checkJobs());
         HealthResult result = problems.isEmpty()
                 ? HealthResult.healthy()
                 : HealthResult.unhealthy(join(problems, UpkeepProblem::cause, "There are further problems."))
