@@ -34,9 +34,6 @@ final class LocationProblemScan {
     /** One loss is normal until the restore, and the replacement notice already reports it. */
     private static final int MAX_LOSSES = 1;
 
-    /** Each of thousands of tables can shrink at once, and a check has room for a few. */
-    private static final int MAX_PROBLEMS = 5;
-
     private static final String REMEDY_FOR_DAMAGE =
             "Put back an intact copy of that manifest. If there is none, make a new"
                     + " backup, and then delete the damaged one with last=true, which skips the check for the last copy of a table.";
@@ -158,8 +155,8 @@ final class LocationProblemScan {
             RetentionFindings read = RetentionFindings.read(context, repository, policy, remembered);
             for (RetentionFindings.Entry entry : read.entries()) {
                 findings.add(entry.finding());
-                if (entry.keepsBackup() && found.size() < MAX_PROBLEMS) {
-                    found.add(new UpkeepProblem(entry.finding().message(), remedy(entry.finding())));
+                if (entry.keepsBackup()) {
+                    found.add(new UpkeepProblem(entry.finding().message(), remedy(entry.finding()), true));
                 }
             }
             return read.backups();

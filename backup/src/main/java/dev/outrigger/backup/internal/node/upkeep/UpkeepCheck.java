@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -101,6 +102,8 @@ public final class UpkeepCheck implements HealthCheck {
             each.problems().ifPresentOrElse(problems::addAll, () -> notes.add(each.location() + " is not read yet"));
         }
         problems.addAll(checkJobs());
+        // Each of thousands of tables can shrink at once, and the result has room for a few problems.
+        problems.sort(Comparator.comparing(UpkeepProblem::isSafeguard));
         HealthResult result = problems.isEmpty()
                 ? HealthResult.healthy()
                 : HealthResult.unhealthy(join(problems, UpkeepProblem::cause, "There are further problems."))

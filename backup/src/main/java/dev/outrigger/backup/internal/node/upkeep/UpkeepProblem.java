@@ -5,5 +5,11 @@ package dev.outrigger.backup.internal.node.upkeep;
  *
  * @param cause what has stopped, where and why
  * @param remedy what an operator must do
+ * @param isSafeguard whether it only keeps backups that the retention rule would delete
  */
-record UpkeepProblem(String cause, String remedy) {}
+record UpkeepProblem(String cause, String remedy, boolean isSafeguard) {
+
+    UpkeepProblem(String cause, String remedy) {
+        this(cause, remedy, false);
+    }
+}
