@@ -166,6 +166,18 @@ class MissingBackupTest {
     }
 
     @Test
+    void aBackupThatIsDeletedRightAfterItsReturnIsNotMissing() throws Exception {
+        Map<ObjectName, byte[]> files = vanish();
+        operator.run("/gc");
+        assertThat(findings()).hasSize(1);
+        putBack(node.store().newClient(), files);
+
+        operator.delete("monday", "&last=true");
+
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
     void aDeletedBackupIsNotMissing() throws Exception {
         operator.delete("monday", "&last=true");
         configured.start(KEEP);

@@ -51,6 +51,10 @@ public final class CleanupTask extends StoredBackupTask {
     TaskResult attempt(BackupRepository stored) throws IOException, RejectedRequestException {
         BackupRepository repository = request.dryRun() ? stored.dryRun() : stored;
         if (request instanceof StoredBackupTaskPayload.One one) {
+            if (services.missing().hasMissingBackup(request.location())) {
+                services.missing()
+                        .lookAt(stored); // This one may have returned, and its last tombstone has another token.
+            }
             return removeFiles(one.id(), repository);
         }
         Optional<BackupSelection> selection = request.selection();
