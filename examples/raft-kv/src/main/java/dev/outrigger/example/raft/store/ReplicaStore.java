@@ -137,7 +137,8 @@ public final class ReplicaStore implements AutoCloseable {
     }
 
     /**
-     * Frees the space of the ranges of keys that were deleted, if there are any. That can take long, and entries are applied meanwhile.
+     * Frees the space of the ranges of keys that were deleted, if there are any. That can take long. Writes go on meanwhile, but
+     * replacing or closing the database waits for it.
      *
      * @throws IOException if the database fails or is closed
      */
