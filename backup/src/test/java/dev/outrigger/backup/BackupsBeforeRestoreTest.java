@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -219,6 +220,32 @@ class BackupsBeforeRestoreTest {
         host.advance(Duration.ofDays(7));
         host.operator.run("/gc");
         assertThat(host.backups()).containsOnly("after");
+    }
+
+    @Test
+    void aRestoreByAClockThatIsBehindKeepsTheBackupsAtAnotherLocationAfterARestart() throws Exception {
+        Operator far = new Operator(host.node, "s3://bucket/far");
+        UnaryOperator<BackupsBuilder> policies = builder -> builder.policy(BackupPolicy.at(TEST_LOCATION))
+                .policy(BackupPolicy.at(far.location()).keepLast(1));
+        host.start(policies);
+        backUpLater("b4");
+        host.advance(Duration.ofDays(1));
+        far.backUp("before");
+        host.setClock(Duration.ofDays(-1));
+
+        restore();
+        host.advance(Duration.ofSeconds(30));
+        Operator.soon().untilAsserted(() -> {
+            host.node.sidecar.checks.get("backup-state").check();
+            assertThat(directory.resolve("ops/.lineage.json"))
+                    .content()
+                    .containsPattern("\"times\":\\[[^]]*2026-11-22");
+        });
+        host.stopFor(Duration.ofDays(2));
+        host.start(policies);
+        far.backUp("after");
+
+        assertThat(far.listed("status")).containsOnlyKeys("before", "after");
     }
 
     @ParameterizedTest

@@ -245,6 +245,7 @@ public final class ReplacementSearch {
         private boolean isListingDue() {
             return tracker.state().adoption(location).isPresent()
                     || replacement.haveLossesChanged(location)
+                    || replacement.needsScanAfterRestore(location)
                     || now() - listedAt >= Math.max(pause, interval());
         }
 

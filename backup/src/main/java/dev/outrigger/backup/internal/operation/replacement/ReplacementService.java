@@ -237,6 +237,11 @@ public final class ReplacementService {
         tracker.shardsWritten();
     }
 
+    /** Only this process knows that, so the scan should not wait for the next backup. */
+    boolean needsScanAfterRestore(Location location) {
+        return recorder.needsScan(location);
+    }
+
     /** Called when a rule has met a foreign backup. */
     public void foundForeign(BackupRepository repository) {
         try {
