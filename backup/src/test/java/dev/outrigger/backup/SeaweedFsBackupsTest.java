@@ -97,7 +97,7 @@ class SeaweedFsBackupsTest {
             at.node.restart();
             operator.run("/gc");
             assertThat(operator.listed("retention").get("real"))
-                    .contains("backup-keep-yearly=2 (2026)", "may be empty");
+                    .contains("backup-keep-yearly=3 (2026)", "may be empty");
 
             assertThat(at.node.delete("/replacement")).startsWith("204");
             operator.run("/gc");
