@@ -237,6 +237,29 @@ class StricterRuleTest {
     }
 
     @Test
+    void aZoneIsRecordedBeforeAnyPeriodIsKept() throws Exception {
+        ofHost = BackupPolicy.at(TEST_LOCATION).keepLast(1);
+        start("time-zone=Asia/Tokyo");
+        assertThat(host.node.store().read(FIRST_RECORD, 1_000).orElseThrow())
+                .asString(UTF_8)
+                .isEqualTo("""
+                        {"format_version":2,"widest":{"last":1,"scheduled":0},"accepted_sizes":{},"time_zones":["Asia/Tokyo"]}""");
+        start();
+        assertThat(host.node.get("/acknowledgements")).doesNotContain("stricter-rule");
+
+        start("keep-daily=2");
+        host.operator.backUp("friday-utc");
+        for (String id : List.of("before-midnight", "after-midnight", "newest")) {
+            host.node.clock.advance(Duration.ofHours(2));
+            host.operator.backUp(id);
+        }
+        assertThat(host.backups()).containsOnly("friday-utc", "before-midnight", "newest");
+
+        assertThat(host.operator.acknowledge("stricter-rule")).hasSize(1);
+        assertThat(host.backups()).containsOnly("friday-utc", "newest");
+    }
+
+    @Test
     void theRecordOutlastsTheDisk() throws Exception {
         start("keep-yearly=3");
         backUpInThreeYears();

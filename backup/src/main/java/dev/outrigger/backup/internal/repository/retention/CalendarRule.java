@@ -43,7 +43,16 @@ public record CalendarRule(KeptPeriods periods, List<ZoneId> zones) {
 
     /** Gives {@code Etc/UTC} and {@code Z} one name, so that another spelling is no other rule. */
     private static ZoneId normalized(ZoneId zone) {
-        return zone.normalized().equals(ZoneOffset.UTC) ? ZoneId.of("UTC") : zone;
+        return isUtc(zone) ? ZoneId.of("UTC") : zone;
+    }
+
+    static boolean isUtc(ZoneId zone) {
+        return zone.normalized().equals(ZoneOffset.UTC);
+    }
+
+    CalendarRule withZones(List<ZoneId> further) {
+        return new CalendarRule(
+                periods, Stream.concat(zones.stream(), further.stream()).toList());
     }
 
     /** Returns the zone of the policy. */

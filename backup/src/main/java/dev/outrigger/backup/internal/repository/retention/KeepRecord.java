@@ -11,11 +11,13 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * What a location remembers about the retention of one writer and rule, as a process with one policy sees it. No generation of the record
@@ -23,8 +25,13 @@ import java.util.function.UnaryOperator;
  *
  * @param widest keeps what the policy keeps, and what any rule since the last acknowledgement has kept; empty if that is every backup
  * @param acceptedSizes for each table whose fall was acknowledged, the sequence number of the first backup whose copy still counts
+ * @param unusedZones the time zones other than UTC of the rules so far, while none of them has kept a period. The first that does gets them
  */
-public record KeepRecord(BackupPolicy policy, Optional<RetentionRule> widest, Map<TableName, Long> acceptedSizes) {
+public record KeepRecord(
+        BackupPolicy policy,
+        Optional<RetentionRule> widest,
+        Map<TableName, Long> acceptedSizes,
+        List<ZoneId> unusedZones) {
 
     /** Enough for the accepted sizes of 10,000 tables with the longest names. */
     private static final int MAX_BYTES = 4 * 1024 * 1024;
@@ -34,6 +41,12 @@ public record KeepRecord(BackupPolicy policy, Optional<RetentionRule> widest, Ma
 
     public KeepRecord {
         acceptedSizes = Map.copyOf(acceptedSizes);
+        List<ZoneId> zones = Stream.concat(Stream.of(policy.times().zone()), unusedZones.stream())
+                .filter(zone -> !CalendarRule.isUtc(zone))
+                .distinct()
+                .toList();
+        widest = widest.map(rule -> rule.withZones(zones));
+        unusedZones = widest.flatMap(RetentionRule::calendar).isPresent() ? List.of() : zones;
     }
 
     /** @param name has the generation 0 if nothing was ever recorded */
@@ -41,7 +54,7 @@ public record KeepRecord(BackupPolicy policy, Optional<RetentionRule> widest, Ma
 
         KeepRecord decode(BackupPolicy policy) throws UnreadableKeepRecordException {
             return name.generation() == 0
-                    ? new KeepRecord(policy, RetentionRule.of(policy), Map.of())
+                    ? new KeepRecord(policy, RetentionRule.of(policy), Map.of(), List.of())
                     : KeepRecordCodec.decode(name, content, policy);
         }
     }

@@ -26,12 +26,17 @@ final class KeepRecordCodec {
     private KeepRecordCodec() {}
 
     static byte[] encode(KeepRecord record) {
-        return JsonWriter.object(json -> json.field("format_version", FORMAT_VERSION)
-                .optionalObject("widest", record.widest(), KeepRecordCodec::write)
-                .object(
-                        "accepted_sizes",
-                        fields -> new TreeMap<>(record.acceptedSizes())
-                                .forEach((table, sequence) -> fields.field(table.value(), sequence.longValue()))));
+        return JsonWriter.object(json -> {
+            json.field("format_version", FORMAT_VERSION)
+                    .optionalObject("widest", record.widest(), KeepRecordCodec::write)
+                    .object(
+                            "accepted_sizes",
+                            fields -> new TreeMap<>(record.acceptedSizes())
+                                    .forEach((table, sequence) -> fields.field(table.value(), sequence.longValue())));
+            if (!record.unusedZones().isEmpty()) {
+                writeZones(json, record.unusedZones());
+            }
+        });
     }
 
     private static void write(JsonWriter json, RetentionRule rule) {
@@ -40,16 +45,16 @@ final class KeepRecordCodec {
         rule.calendar()
                 .ifPresent(calendar -> json.object(
                         "calendar",
-                        fields -> fields.field("daily", calendar.periods().daily())
-                                .field("weekly", calendar.periods().weekly())
-                                .field("monthly", calendar.periods().monthly())
-                                .field("yearly", calendar.periods().yearly())
-                                .strings(
-                                        "time_zones",
-                                        calendar.zones().stream()
-                                                .map(ZoneId::getId)
-                                                .sorted()
-                                                .toList())));
+                        fields -> writeZones(
+                                fields.field("daily", calendar.periods().daily())
+                                        .field("weekly", calendar.periods().weekly())
+                                        .field("monthly", calendar.periods().monthly())
+                                        .field("yearly", calendar.periods().yearly()),
+                                calendar.zones())));
+    }
+
+    private static void writeZones(JsonWriter json, List<ZoneId> zones) {
+        json.strings("time_zones", zones.stream().map(ZoneId::getId).sorted().toList());
     }
 
     /** @param policy of the reading process, which the returned record includes */
@@ -61,16 +66,27 @@ final class KeepRecordCodec {
             if (version > FORMAT_VERSION) {
                 throw new UnreadableKeepRecordException(name, "It needs a later version of Outrigger.");
             }
-            Optional<RetentionRule> recorded = version == 1
-                    ? ofSettings(json.object("settings"), policy)
-                    : json.optionalObject("widest").map(rule -> rule(rule, new RuleName(name.rule())));
+            if (version == 1) {
+                BackupPolicy recorded = ofSettings(json.object("settings"), policy);
+                // The schedule may be forgotten too.
+                return new KeepRecord(
+                        policy,
+                        union(policy, RetentionRule.forUnion(recorded)),
+                        Map.of(),
+                        List.of(recorded.times().zone()));
+            }
             return new KeepRecord(
                     policy,
-                    RetentionRule.of(policy).flatMap(own -> recorded.map(own::union)),
-                    version == 1 ? Map.of() : acceptedSizes(json.object("accepted_sizes")));
+                    union(policy, json.optionalObject("widest").map(rule -> rule(rule, new RuleName(name.rule())))),
+                    acceptedSizes(json.object("accepted_sizes")),
+                    zones(json));
         } catch (JsonFormatException | IllegalArgumentException | DateTimeException | ArithmeticException e) {
             throw new UnreadableKeepRecordException(name, "Its content is malformed.");
         }
+    }
+
+    private static Optional<RetentionRule> union(BackupPolicy policy, Optional<RetentionRule> recorded) {
+        return RetentionRule.of(policy).flatMap(own -> recorded.map(own::union));
     }
 
     private static RetentionRule rule(JsonObject json, RuleName name) {
@@ -90,9 +106,13 @@ final class KeepRecordCodec {
                         Math.toIntExact(json.longValue("weekly")),
                         Math.toIntExact(json.longValue("monthly")),
                         Math.toIntExact(json.longValue("yearly"))),
-                json.optionalStrings("time_zones").orElse(List.of()).stream()
-                        .map(ZoneId::of)
-                        .toList());
+                zones(json));
+    }
+
+    private static List<ZoneId> zones(JsonObject json) {
+        return json.optionalStrings("time_zones").orElse(List.of()).stream()
+                .map(ZoneId::of)
+                .toList();
     }
 
     private static Map<TableName, Long> acceptedSizes(JsonObject json) {
@@ -102,7 +122,7 @@ final class KeepRecordCodec {
     }
 
     /** Reads version 1. It has only the operator's settings, so the policy stands in for the values of the host's code. */
-    private static Optional<RetentionRule> ofSettings(JsonObject settings, BackupPolicy policy) {
+    private static BackupPolicy ofSettings(JsonObject settings, BackupPolicy policy) {
         if (KeepSetting.among(settings.names()).size() < settings.names().size()) {
             throw new IllegalArgumentException("unknown setting");
         }
@@ -116,6 +136,6 @@ final class KeepRecordCodec {
             recorded = setting.addTo(
                     recorded, settings.optionalString(setting.key()).orElse(setting.valueIn(policy)));
         }
-        return RetentionRule.forUnion(recorded); // The schedule may be forgotten too.
+        return recorded;
     }
 }

@@ -8,7 +8,6 @@ import dev.outrigger.text.TypedValues;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -83,7 +82,7 @@ public enum KeepSetting {
             case WEEKLY -> count(policy.keepPeriods().weekly());
             case MONTHLY -> count(policy.keepPeriods().monthly());
             case YEARLY -> count(policy.keepPeriods().yearly());
-            case TIME_ZONE -> zone.normalized().equals(ZoneOffset.UTC) ? UTC : zone.getId();
+            case TIME_ZONE -> CalendarRule.isUtc(zone) ? UTC : zone.getId();
         };
     }
 

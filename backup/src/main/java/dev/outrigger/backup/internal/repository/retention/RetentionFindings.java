@@ -19,6 +19,7 @@ import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -152,12 +153,14 @@ public final class RetentionFindings {
         long oldest = backups.stream().mapToLong(WriterBackup::sequence).min().orElse(0);
         sizes.values().removeIf(sequence -> sequence <= oldest);
         Optional<RetentionRule> widest = last.widest();
+        List<ZoneId> zones = last.unusedZones();
         for (Finding finding : findings) {
             if (finding.reason() == AcknowledgementReason.STRICTER_RULE) {
                 widest = RetentionRule.of(last.policy());
+                zones = List.of();
             }
             finding.table().ifPresent(table -> sizes.merge(table, newestCopies.getOrDefault(table, 0L), Math::max));
         }
-        return new KeepRecord(last.policy(), widest, sizes);
+        return new KeepRecord(last.policy(), widest, sizes, zones);
     }
 }

@@ -4,8 +4,10 @@ import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.spi.BackupPolicy;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,6 +69,18 @@ public record RetentionRule(
 
     RetentionRule withSafeguards(Safeguards added) {
         return new RetentionRule(name, keepLast, scheduled, minAge, calendar, suspension, Optional.of(added));
+    }
+
+    /** Returns a rule that also keeps its periods in further time zones. */
+    RetentionRule withZones(List<ZoneId> further) {
+        return new RetentionRule(
+                name,
+                keepLast,
+                scheduled,
+                minAge,
+                calendar.map(rule -> rule.withZones(further)),
+                suspension,
+                safeguards);
     }
 
     /** Returns the rule with the recorded values where they keep more. It needs all the times that a decision needs. */
