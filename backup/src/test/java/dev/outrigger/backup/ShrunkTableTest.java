@@ -166,7 +166,17 @@ class ShrunkTableTest {
         host.node.store().delete(new ObjectName("shard-0-users-newest.tar.zst"));
         host.operator.verify("newest");
 
-        assertThat(host.operator.upkeep()).contains("Backup newest at", "has shrunk", "There are further problems.");
+        assertThat(host.operator.upkeep())
+                .contains("Backup newest at", "has shrunk", "The details name further problems.");
+        assertThat(host.node
+                        .sidecar
+                        .checks
+                        .get("backup-upkeep")
+                        .check()
+                        .details()
+                        .get("further_problems"))
+                .asString()
+                .contains("Table t6 has shrunk");
     }
 
     @Test

@@ -24,6 +24,7 @@ import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -81,7 +82,10 @@ public final class RunningBackups {
         for (Map.Entry<String, HealthCheck> check : sidecar.checks.entrySet()) {
             HealthResult result = check.getValue().check();
             if (result.status() != HealthStatus.HEALTHY) {
-                failing.put(check.getKey(), result.message().orElse(""));
+                failing.put(
+                        check.getKey(),
+                        result.message().orElse("")
+                                + Objects.toString(result.details().get("further_problems"), ""));
             }
         }
         return failing;

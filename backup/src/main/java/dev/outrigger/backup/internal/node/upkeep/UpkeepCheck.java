@@ -44,6 +44,9 @@ public final class UpkeepCheck implements HealthCheck {
     /** Leaves room for the closing sentence below the length at which the texts of a health result are truncated. */
     private static final int MAX_TEXT_CHARS = 950;
 
+    /** Keeps the report small. The route for acknowledgements lists all shrunk tables. */
+    private static final int MAX_FURTHER_PROBLEMS = 50;
+
     private final JobServices services;
     private final List<MonitoredLocation> locations;
     private final List<RecurringJob> unlessPaused;
@@ -104,24 +107,41 @@ public final class UpkeepCheck implements HealthCheck {
         problems.addAll(checkJobs());
         // Each of thousands of tables can shrink at once, and the result has room for a few problems.
         problems.sort(Comparator.comparing(UpkeepProblem::isSafeguard));
-        HealthResult result = problems.isEmpty()
-                ? HealthResult.healthy()
-                : HealthResult.unhealthy(join(problems, UpkeepProblem::cause, "There are further problems."))
-                        .withAction(join(problems, UpkeepProblem::remedy, "The check then names the next step."));
+        HealthResult result = problems.isEmpty() ? HealthResult.healthy() : failure(problems);
         return notes.isEmpty() ? result : result.withDetail("notes", String.join("; ", notes));
     }
 
-    /** Joins as many whole texts as fit. Truncating one would drop the backup or break the request that it names. */
-    private static String join(List<UpkeepProblem> problems, Function<UpkeepProblem, String> part, String ifMore) {
-        String joined = "";
-        for (String text : problems.stream().map(part).distinct().toList()) {
-            String longer = Sentences.join(joined, text);
-            if (!joined.isEmpty() && longer.length() > MAX_TEXT_CHARS) {
-                return Sentences.join(joined, ifMore);
+    private static HealthResult failure(List<UpkeepProblem> problems) {
+        Excerpt causes = Excerpt.of(problems, UpkeepProblem::cause);
+        Excerpt remedies = Excerpt.of(problems, UpkeepProblem::remedy);
+        HealthResult result = HealthResult.unhealthy(causes.closedWith("The details name further problems."))
+                .withAction(remedies.closedWith("The check then names the next step."));
+        return causes.rest().isEmpty()
+                ? result
+                : result.withDetail(
+                        "further_problems",
+                        causes.rest().stream().limit(MAX_FURTHER_PROBLEMS).toList());
+    }
+
+    /** As many whole texts as fit into a result, and the others. Truncating one would drop the backup or break the request that it names. */
+    private record Excerpt(String text, List<String> rest) {
+
+        static Excerpt of(List<UpkeepProblem> problems, Function<UpkeepProblem, String> part) {
+            List<String> texts = problems.stream().map(part).distinct().toList();
+            String joined = "";
+            for (int i = 0; i < texts.size(); i++) {
+                String longer = Sentences.join(joined, texts.get(i));
+                if (i > 0 && longer.length() > MAX_TEXT_CHARS) {
+                    return new Excerpt(joined, texts.subList(i, texts.size()));
+                }
+                joined = longer;
             }
-            joined = longer;
+            return new Excerpt(joined, List.of());
         }
-        return joined;
+
+        String closedWith(String ifMore) {
+            return rest.isEmpty() ? text : Sentences.join(text, ifMore);
+        }
     }
 
     /** Returns the problems of recurring jobs. Also submits a new cleanup where retention has failed. */
