@@ -15,9 +15,14 @@ public record CallPause(Optional<JobPauses.Job> job, boolean isOutage) {
         return isOutage ? job : Optional.empty();
     }
 
+    /** Returns the cause as a clause, such as {@code backup job 7 has closed the engine}. */
+    public String cause() {
+        return job.map(found -> found.label() + (isOutage ? " has closed the engine" : " has closed a table"))
+                .orElse("the node stops");
+    }
+
     /** Tells operators that what they read is not current. */
     public String describe() {
-        return "the host's checks, shards and metrics show their last values, since "
-                + job.map(found -> found.label() + " has closed a table").orElse("the node stops");
+        return "the host's checks, shards and metrics show their last values, since " + cause();
     }
 }

@@ -95,7 +95,7 @@ public final class HostCalls {
         /** Ends the pause. A second call does nothing. */
         public void end() {
             ended = true;
-            calls.onChange.run();
+            calls.changed();
         }
 
         boolean hasEnded() {
@@ -164,6 +164,18 @@ public final class HostCalls {
 
     public boolean isPaused() {
         return mayPause && state().isPresent();
+    }
+
+    /** Returns the pause, if a job has had the whole engine closed for {@link #BRIEF} or longer. */
+    public Optional<CallPause> closedEngine() {
+        return mayPause ? state().filter(CallPause::isOutage) : Optional.empty();
+    }
+
+    /** Waits until no job pauses the calls for a closed table or engine. The pause of a node that stops is not waited for. */
+    public synchronized void awaitOpen() throws InterruptedException {
+        while (state().isPresent() && pauses.stream().anyMatch(pause -> pause.scope != Scope.NODE)) {
+            TimeUnit.NANOSECONDS.timedWait(this, Math.min(untilChange(), BRIEF.toNanos()));
+        }
     }
 
     /** Pauses the calls for good, because the host is about to stop its engine. */
@@ -256,6 +268,13 @@ public final class HostCalls {
             case ENGINE -> graceNanos;
             case NODE -> Long.MAX_VALUE;
         };
+    }
+
+    private void changed() {
+        synchronized (this) {
+            notifyAll();
+        }
+        onChange.run();
     }
 
     private synchronized void enter() throws PausedException {
