@@ -9,8 +9,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls the shard provider every second and after each signal of the host, one call at a time. The result of a late call is still used, with its
- * real age, since old states are better than none.
+ * Polls the shard provider every second and after each signal of the host, one call at a time. A provider that answers within
+ * {@link #MAX_AGE} keeps the node ready, however slow it is. A later answer counts as expired from the start, so no provider with a steady
+ * pace makes the node flap.
  *
  * <p>Most polls return at once and find nothing new. So after a quick poll, the monitor does not wait for the next one: that poll wakes the monitor
  * only if something has changed.
@@ -22,10 +23,11 @@ final class ShardPoller implements CallSchedule {
     private static final long INTERVAL = TimeUnit.SECONDS.toNanos(1);
     static final long TIMEOUT = TimeUnit.SECONDS.toNanos(1);
 
-    /** How long a call may take after one that was late but returned. A slow provider would otherwise fail anew with each call. */
-    static final long TIMEOUT_WHEN_SLOW = TimeUnit.SECONDS.toNanos(5);
-
+    /** How long the states count after the provider has given them. */
     static final long MAX_AGE = TimeUnit.SECONDS.toNanos(15);
+
+    /** For how long after a late call the next ones may take {@link #MAX_AGE}. A slow provider would otherwise fail anew with each call. */
+    static final long SLOW_PERIOD = TimeUnit.MINUTES.toNanos(1);
 
     /** The shortest time between two calls, so that a host that signals often does not cause constant polling. */
     private static final long MIN_INTERVAL = TimeUnit.MILLISECONDS.toNanos(50);
@@ -61,6 +63,7 @@ final class ShardPoller implements CallSchedule {
     private @Nullable TimedCall<ShardPollResult> call;
     private boolean overdue;
     private long timeout = TIMEOUT;
+    private long lateAt;
     private long failAt;
     private long startedElapsedAt;
     private long calls;
@@ -273,18 +276,24 @@ final class ShardPoller implements CallSchedule {
             return false;
         }
         boolean changed = overdue || fault != null;
+        long duration = result.activeNanos() - call.startActiveNanos();
         if (result.value().isPresent()) {
             changed |= !unchanged;
             latest = result.value().get();
-            latestActiveNanos = call.startActiveNanos();
             excusedNanos = 0;
-            fault = null;
+            boolean inTime = duration <= MAX_AGE;
+            latestActiveNanos = inTime ? result.activeNanos() : call.startActiveNanos();
+            fault = inTime ? null : fault;
         } else {
             changed = true;
             fail(ShardPollFailure.Kind.FAILED, result.failure());
         }
-        long duration = result.activeNanos() - call.startActiveNanos();
-        timeout = duration < TIMEOUT ? TIMEOUT : TIMEOUT_WHEN_SLOW;
+        if (duration >= TIMEOUT) {
+            lateAt = result.activeNanos();
+            timeout = MAX_AGE;
+        } else if (result.activeNanos() - lateAt > SLOW_PERIOD) {
+            timeout = TIMEOUT;
+        }
         awaited = due || changed || duration > QUICK;
         call = null;
         overdue = false;

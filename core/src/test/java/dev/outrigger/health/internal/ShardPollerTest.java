@@ -18,9 +18,13 @@ import dev.outrigger.testing.LogCapture;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ShardPollerTest {
 
@@ -172,7 +176,46 @@ class ShardPollerTest {
         }
         assertThat(monitor.report().shards().failures()).isOne();
 
-        monitor.advance(Duration.ofMillis(5_100));
+        monitor.advance(Duration.ofMillis(15_100));
+        assertThat(monitor.report().shards().isHung()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1100 900, true", "9000, true", "14900, true", "100 9000, true", "15200, false", "40000, false"})
+    void aSlowProviderDoesNotFlap(String millisOfCalls, boolean ready) {
+        ManualMonitor monitor = newMonitor();
+        Set<List<Object>> verdicts = new HashSet<>();
+        for (int round = 0; round < 8; round++) {
+            for (String millis : millisOfCalls.split(" ", -1)) {
+                while (monitor.executor.queuedCount() == 0) {
+                    monitor.advance(Duration.ofMillis(50));
+                }
+                for (int passed = 0; passed < Integer.parseInt(millis); passed += 100) {
+                    monitor.advance(Duration.ofMillis(100));
+                    HealthReport report = monitor.report();
+                    if (round > 0) {
+                        verdicts.add(List.of(
+                                report.isReady(),
+                                report.takesTraffic(),
+                                report.warnings().isEmpty()));
+                    }
+                }
+                monitor.executor.runNext();
+                monitor.healthMonitor.tick();
+            }
+        }
+
+        assertThat(verdicts).containsExactly(List.of(ready, ready, ready));
+    }
+
+    @Test
+    void aProviderThatIsQuickAgainHasItsUsualTimeoutAfterAMinute() {
+        ManualMonitor monitor = newMonitor();
+        monitor.advance(Duration.ofSeconds(2));
+        monitor.advanceAndRun(Duration.ofSeconds(63));
+
+        monitor.advance(Duration.ofMillis(2_200));
+
         assertThat(monitor.report().shards().isHung()).isTrue();
     }
 
