@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.management.JMException;
 import javax.management.MBeanServer;
@@ -171,6 +172,26 @@ class JmxSourceTest {
                 .contains("x_scrape_errors_total{source=\"jmx\"} 0");
         assertThat(PrometheusTools.promtool(text.getBytes(StandardCharsets.UTF_8)))
                 .doesNotContain("error", "help");
+    }
+
+    public interface OperatingSystemMXBean {
+        double getCpuLoad();
+
+        default double getSystemCpuLoad() {
+            return getCpuLoad();
+        }
+    }
+
+    @Test
+    void theTwoNamesOfTheCpuLoadHaveTheValueSinceTheLastScrape() throws Exception {
+        AtomicBoolean timeHasPassed = new AtomicBoolean(true);
+        OperatingSystemMXBean saturated = () -> timeHasPassed.getAndSet(false) ? 1 : 0;
+        register("java.lang:type=OperatingSystem", new StandardMBean(saturated, OperatingSystemMXBean.class, true));
+
+        assertThat(numbers(JmxSource.of(server, "java.lang:*"))).isEqualTo("""
+                java_lang_cpu_load{type="OperatingSystem"} 1
+                java_lang_system_cpu_load{type="OperatingSystem"} 1
+                """);
     }
 
     @Test

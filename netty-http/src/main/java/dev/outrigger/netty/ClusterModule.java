@@ -110,7 +110,7 @@ final class ClusterModule {
                 shardCalls,
                 () -> cluster.stateCheck().latest().filter(onlyMember).isPresent(),
                 config.nanoTime);
-        LocalShardObserver localShards = LocalShardObserver.of(monitor, config.nanoTime);
+        LocalShardObserver localShards = LocalShardObserver.of(monitor);
         // While the cluster does not answer, the route for restart safety cannot call a restart safe. So the summary
         // for other members does not either.
         SummaryRoute summary = SummaryRoute.of(

@@ -189,6 +189,7 @@ public final class OpsSidecar implements AutoCloseable {
      *
      * <p>When this method returns, the sidecar has {@linkplain OpsSidecarBuilder#pauseHostCalls ceased to call} the
      * host, so the host may close its engine. Backups go on until {@code close()}, so close them before the engine.
+     * The node is no longer live if the sidecar is still open 30 minutes later.
      *
      * <p>An interrupt ends only the drain delay, and the interrupt flag stays set. If a handler or other code on the event
      * loop calls this method, it drains without waiting.
@@ -196,14 +197,14 @@ public final class OpsSidecar implements AutoCloseable {
     public void drainAndWait() {
         if (mustNotWait()) {
             drain();
-            parts.monitor.hostCalls().stop();
+            parts.monitor.beginShutdown();
             return;
         }
         boolean interrupted = drainOnce(parts.drainDelay);
         if (!interrupted) {
             drained.countDown();
         }
-        parts.monitor.hostCalls().stop();
+        parts.monitor.beginShutdown();
         awaitHostCalls(System.nanoTime());
         if (interrupted) {
             Thread.currentThread().interrupt();
@@ -317,7 +318,7 @@ public final class OpsSidecar implements AutoCloseable {
 
     /** Ends all that the library does with the engine, and then runs the host's hooks. Running calls and jobs are awaited at the same time. */
     private void stopHost(long begin) {
-        attempt(parts.monitor.hostCalls()::stop);
+        attempt(parts.monitor::beginShutdown);
         runShutdownHooks(true);
         attempt(() -> {
             if (parts.shutdownHooks.stream().anyMatch(hook -> !(hook instanceof LibraryRegistrar.Hook))) {

@@ -14,6 +14,9 @@ import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.testing.LogCapture;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +72,30 @@ final class DrainDelayTest {
         assertThat(SidecarClient.statusCode(sidecar, "/ready")).isEqualTo(503);
         assertThat(SidecarClient.statusCode(sidecar, "/livez")).isEqualTo(200);
         assertThat(waits(sidecar::close)).isFalse();
+    }
+
+    @Test
+    void aHookThatHangsFailsLivenessAfterThirtyMinutes() throws InterruptedException {
+        AtomicLong skipped = new AtomicLong();
+        Semaphore engineStopped = new Semaphore(0);
+        OpsSidecar sidecar = builder()
+                .clocks(() -> System.nanoTime() + skipped.get(), InstantSource.system())
+                .whenDrained(engineStopped::acquire)
+                .start();
+        Thread closer = new Thread(sidecar::close);
+        closer.start();
+        try {
+            await().until(engineStopped::hasQueuedThreads);
+            assertThat(SidecarClient.statusCode(sidecar, "/livez")).isEqualTo(200);
+
+            skipped.set(Duration.ofMinutes(30).toNanos());
+
+            await().until(() -> SidecarClient.statusCode(sidecar, "/livez") == 503);
+            assertThat(sidecar.notReadyReasons()).contains("check:outrigger-shutdown");
+        } finally {
+            engineStopped.release();
+            closer.join();
+        }
     }
 
     @Test

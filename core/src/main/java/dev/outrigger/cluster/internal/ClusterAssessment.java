@@ -132,7 +132,7 @@ final class ClusterAssessment {
     ClusterHealth result(String self, ShardIdSet missing, Set<String> newlyAway) {
         impaired.stream()
                 .filter(member ->
-                        !member.shards().orElse(ShardIdSet.NONE).minus(lost).isEmpty())
+                        member.shards().map(ids -> !ids.minus(lost).isEmpty()).orElse(away.isEmpty()))
                 .forEach(problems::add);
         return new ClusterHealth(
                 members,

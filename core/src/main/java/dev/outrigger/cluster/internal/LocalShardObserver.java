@@ -1,17 +1,16 @@
 package dev.outrigger.cluster.internal;
 
 import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.health.internal.ShardObserver;
 import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.ShardStatus;
 import dev.outrigger.shard.internal.NamedShardListener;
 import dev.outrigger.shard.internal.ShardNameCheck;
-import java.time.Duration;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,37 +20,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalShardObserver implements ShardObserver {
 
-    private static final long MAX_AGE_NANOS = Duration.ofSeconds(15).toNanos();
-
     /** What a summary has to spare for the ids of the shards that this node leads: enough for every second one of 10,000. */
     private static final int MAX_LED_LENGTH = 32 * 1024;
 
-    private final LongSupplier nanoTime;
     private final Runnable onUpdate;
 
     private volatile @Nullable Polled latest;
 
-    LocalShardObserver(LongSupplier nanoTime, Runnable onUpdate) {
-        this.nanoTime = nanoTime;
+    private LocalShardObserver(Runnable onUpdate) {
         this.onUpdate = onUpdate;
     }
 
     private record Polled(
-            Optional<ShardSummary> shards,
-            int leading,
-            ShardIdSet led,
-            Optional<MemberDetails.NamedCounts> named,
-            long nanos) {}
+            Optional<ShardSummary> shards, int leading, ShardIdSet led, Optional<MemberDetails.NamedCounts> named) {}
 
     /** Returns the shards that a monitor polls. Each poll leads to a report, with which the summary for other members is renewed. */
-    public static LocalShardObserver of(HealthMonitor monitor, LongSupplier nanoTime) {
+    public static LocalShardObserver of(HealthMonitor monitor) {
+        LocalShardObserver shards = new LocalShardObserver(monitor::requestReport);
         if (monitor.shardProvider().isEmpty()) {
-            LocalShardObserver none =
-                    new LocalShardObserver(() -> 0, () -> {}); // That there are no shards never gets old.
-            none.beginVisit().complete(0);
-            return none;
+            shards.beginVisit().complete(0);
         }
-        LocalShardObserver shards = new LocalShardObserver(nanoTime, monitor::requestReport);
         monitor.observeShards(shards);
         return shards;
     }
@@ -61,10 +49,10 @@ public final class LocalShardObserver implements ShardObserver {
         return new Collector();
     }
 
-    /** Returns the shards; empty if they are not known, named or too many, or if the provider has not answered for 15 s. */
-    public Optional<ShardSummary> latest() {
+    /** Returns the shards; empty if they are not known, named or too many, or if the report no longer counts their states. */
+    public Optional<ShardSummary> latest(HealthReport report) {
         Polled visit = latest;
-        return visit == null || nanoTime.getAsLong() - visit.nanos() > MAX_AGE_NANOS
+        return visit == null || report.shards().expired() || report.outageBy().isPresent()
                 ? Optional.empty()
                 : visit.shards();
     }
@@ -76,9 +64,9 @@ public final class LocalShardObserver implements ShardObserver {
     }
 
     /** Returns the shards that this node leads; none if they are not known, or too many to tell. */
-    public ShardIdSet led() {
+    public ShardIdSet led(HealthReport report) {
         Polled visit = latest;
-        return visit == null || latest().isEmpty() ? ShardIdSet.NONE : visit.led();
+        return visit == null || latest(report).isEmpty() ? ShardIdSet.NONE : visit.led();
     }
 
     /** Returns the numbers of the shards at the last visit, if they are named. */
@@ -90,7 +78,6 @@ public final class LocalShardObserver implements ShardObserver {
     /** Collects the ids of one visit. Named shards are only counted, so that no member of any version can compare their ids. */
     private final class Collector implements Visit, NamedShardListener {
 
-        private final long start = nanoTime.getAsLong();
         private final BitSet open = new BitSet();
         private final BitSet impaired = new BitSet();
         private final BitSet unavailable = new BitSet();
@@ -101,6 +88,7 @@ public final class LocalShardObserver implements ShardObserver {
         private boolean tooHigh;
         private boolean named;
         private int namedImpaired;
+        private int namedUnavailable;
         private int namedLed;
 
         @Override
@@ -120,6 +108,7 @@ public final class LocalShardObserver implements ShardObserver {
             boolean isImpaired = status != ShardStatus.HEALTHY || leadership == Leadership.NONE;
             if (named) {
                 namedImpaired += isImpaired ? 1 : 0;
+                namedUnavailable += status == ShardStatus.UNAVAILABLE ? 1 : 0;
                 namedLed += leadership == Leadership.LOCAL ? 1 : 0;
                 return true;
             }
@@ -150,8 +139,9 @@ public final class LocalShardObserver implements ShardObserver {
         }
 
         private Polled counted(int totalShards) {
-            MemberDetails.NamedCounts counts = new MemberDetails.NamedCounts(totalShards, namedImpaired);
-            return new Polled(Optional.empty(), namedLed, ShardIdSet.NONE, Optional.of(counts), start);
+            MemberDetails.NamedCounts counts =
+                    new MemberDetails.NamedCounts(totalShards, namedImpaired, namedUnavailable);
+            return new Polled(Optional.empty(), namedLed, ShardIdSet.NONE, Optional.of(counts));
         }
 
         private Polled withIds(int totalShards) {
@@ -160,8 +150,7 @@ public final class LocalShardObserver implements ShardObserver {
                     summary(totalShards),
                     ids.count(),
                     ids.toString().length() <= MAX_LED_LENGTH ? ids : ShardIdSet.NONE,
-                    Optional.empty(),
-                    start);
+                    Optional.empty());
         }
 
         private Optional<ShardSummary> summary(int total) {

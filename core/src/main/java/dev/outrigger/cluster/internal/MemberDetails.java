@@ -44,9 +44,12 @@ public record MemberDetails(
             .optional("led", JsonSchema.string(), "The ids of the shards that this member leads.")
             .optional(
                     "named_shards",
-                    JsonSchema.object().field("open", JsonSchema.integer()).field("impaired", JsonSchema.integer()),
-                    "If the shards are named, how many are open, and how many of those are not healthy or have no"
-                            + " leader.")
+                    JsonSchema.object()
+                            .field("open", JsonSchema.integer())
+                            .field("impaired", JsonSchema.integer())
+                            .field("unavailable", JsonSchema.integer()),
+                    "If the shards are named, how many are open, how many of those are not healthy or have no"
+                            + " leader, and how many are unavailable.")
             .optional(
                     "fault_expected",
                     JsonSchema.bool(),
@@ -57,8 +60,8 @@ public record MemberDetails(
         problems = List.copyOf(problems);
     }
 
-    /** How many named shards are open on a member, and how many of those are not healthy or have no leader. */
-    public record NamedCounts(int open, int impaired) {}
+    /** How many named shards are open on a member, how many of those are not healthy or have no leader, and how many serve no requests. */
+    public record NamedCounts(int open, int impaired, int unavailable) {}
 
     /**
      * Tells whether the only fault of a node is a recovery that has not stalled, or a shard provider whose last states still count. A provider
@@ -79,7 +82,10 @@ public record MemberDetails(
                 .objects("problems", problems, (fields, problem) -> problem.write(fields))
                 .field("led", led.toString());
         named.ifPresent(counts -> json.object(
-                "named_shards", fields -> fields.field("open", counts.open()).field("impaired", counts.impaired())));
+                "named_shards",
+                fields -> fields.field("open", counts.open())
+                        .field("impaired", counts.impaired())
+                        .field("unavailable", counts.unavailable())));
         if (faultExpected) {
             json.field("fault_expected", true);
         }
@@ -98,7 +104,9 @@ public record MemberDetails(
                 json.optionalObject("named_shards")
                         .map(counts -> new NamedCounts(
                                 Math.toIntExact(counts.longValue("open")),
-                                Math.toIntExact(counts.longValue("impaired")))),
+                                Math.toIntExact(counts.longValue("impaired")),
+                                Math.toIntExact(
+                                        counts.optionalLong("unavailable").orElse(counts.longValue("impaired"))))),
                 json.optionalBoolean("fault_expected").orElse(false));
     }
 }

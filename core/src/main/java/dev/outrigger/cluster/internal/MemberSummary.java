@@ -47,9 +47,15 @@ public record MemberSummary(
         message = Excerpt.of(message, MAX_MESSAGE_LENGTH);
     }
 
-    /** Tells whether only shards make the member degraded, which may be the fault of another one. */
+    /**
+     * Tells whether only shards make the member degraded, which may be the fault of another one. Names do not tell which shards that one has had,
+     * so all named shards must still serve.
+     */
     boolean isOnlyImpaired() {
-        return health == OverallStatus.DEGRADED && checksPass && shards.isPresent();
+        boolean namedServe = details.flatMap(MemberDetails::named)
+                .filter(counts -> counts.impaired() > 0 && counts.unavailable() == 0)
+                .isPresent();
+        return health == OverallStatus.DEGRADED && checksPass && (shards.isPresent() || namedServe);
     }
 
     /** Returns the JSON document. It lacks the shards if other members would refuse it as too large. */

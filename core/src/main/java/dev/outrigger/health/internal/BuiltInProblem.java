@@ -33,9 +33,15 @@ public enum BuiltInProblem {
 
     RESTORING(
             "gate:restoring",
-            "A restore is bringing back tables, and the node has no other table, may have lost its data, or still has a table that its cluster has replaced. Or it cannot tell yet whether a restore is running.",
+            "A restore is bringing back tables, and the node has no other table, may have lost its data, or still has a table that its cluster has replaced. ",
             "the restore job in `/api/v1/jobs`.",
             "Wait until the restore has ended. If it fails, its job says why and what to do. After that, start the restore again."),
+
+    PLANS_UNKNOWN(
+            "the plans of restores have not been read yet",
+            "A member of a cluster is not ready until it has read the host's plan store, because a restore may have replaced its tables meanwhile. The reason is `gate:restoring`, even if there has never been a restore.",
+            "the error of the plan store in the `outrigger.backup` log.",
+            "The node cannot read the store in which the cluster keeps its restore plans. If that store needs a majority, start the other members. Otherwise, search the outrigger.backup log for its error."),
 
     CLOSED_TABLES(
             "gate:backup-tables",
@@ -90,6 +96,12 @@ public enum BuiltInProblem {
             "A check has produced no result for three of its intervals, so its last result no longer counts.",
             "the machine's load and the JVM's pauses.",
             "Find out whether the node is overloaded or short of memory. If the problem persists, restart the node."),
+
+    SHUTDOWN(
+            CheckReport.REASON_PREFIX + ShutdownDeadline.CHECK,
+            "The node began to stop its engine 30 minutes ago, and the sidecar is still open. A shutdown hook probably hangs, so the liveness probe fails.",
+            "the stack trace in the `outrigger.health` log, which shows where the shutdown waits.",
+            "Save the stack trace from the log for the developers of the host. Then kill the process."),
 
     CLUSTER_UP(
             CheckReport.REASON_PREFIX + "cluster-up",

@@ -65,6 +65,7 @@ public final class HealthMonitor implements AutoCloseable {
     private final Runnable wake = thread::wake;
     private final TransitionHistory transitions = new TransitionHistory();
     private final StartGrace startGrace;
+    private final ShutdownDeadline shutdown;
     private final TransitionLog log;
     private final ReportPublisher publisher = new ReportPublisher();
     private final Object lock = new Object();
@@ -116,7 +117,7 @@ public final class HealthMonitor implements AutoCloseable {
         DaemonThreadPool own = builder.executor == null ? DaemonThreadPool.unbounded("check") : null;
         ownExecutor = Optional.ofNullable(own);
         executor = own == null ? requireNonNull(builder.executor) : own;
-        checks = builder.scheduledChecks(clock);
+        checks = new ArrayList<>(builder.scheduledChecks(clock));
         allChecks.addAll(checks);
         livenessGrace = builder.livenessGrace;
         hostCalls = builder.pausesHostCalls
@@ -125,6 +126,7 @@ public final class HealthMonitor implements AutoCloseable {
         gates = builder.monitoredGates();
         provider = Optional.ofNullable(builder.provider);
         startGrace = new StartGrace(clock::elapsedNanos);
+        shutdown = new ShutdownDeadline(clock);
         flawWarnings = new FlawWarnings(clock);
         flawWarnings.excuseDuring(startGrace);
         shardPoller = builder.shardPoller(clock, flawWarnings);
@@ -342,6 +344,14 @@ public final class HealthMonitor implements AutoCloseable {
         publishNow();
     }
 
+    /** Ceases to call the host, because the calling thread is about to stop it. That must end by the {@link ShutdownDeadline}. */
+    public void beginShutdown() {
+        hostCalls.stop();
+        synchronized (lock) {
+            shutdown.watch(Thread.currentThread());
+        }
+    }
+
     /**
      * Drains, and stops all checks. A check that hangs keeps its thread until it returns, unless its options allow an
      * interrupt. Returns within about two seconds.
@@ -400,6 +410,12 @@ public final class HealthMonitor implements AutoCloseable {
 
     private boolean advance(long now) {
         boolean changed = followPause(now);
+        Optional<ScheduledCheck> overdue = shutdown.checkIfJustPassed();
+        if (overdue.isPresent()) {
+            allChecks.add(checks.size(), overdue.get());
+            checks.add(overdue.get());
+            changed = true;
+        }
         changed |= shardPoller != null && shardPoller.advance(now);
         for (int i = 0; i < allChecks.size(); i++) {
             // Background checks are not part of the report, so their changes do not publish one.

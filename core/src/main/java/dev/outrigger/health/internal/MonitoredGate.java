@@ -50,9 +50,18 @@ public final class MonitoredGate implements ReadinessGate {
 
     @Override
     public void close(String reason) {
+        close(reason, Optional.empty());
+    }
+
+    /** Closes the gate for a problem that has advice of its own. */
+    public void close(String reason, BuiltInProblem problem) {
+        close(reason, Optional.of(problem));
+    }
+
+    private void close(String reason, Optional<BuiltInProblem> problem) {
         String newReason = DetailSanitizer.truncate(reason);
         synchronized (this) {
-            state = state.closed(newReason);
+            state = state.closed(newReason, problem);
         }
         notifyMonitor();
     }

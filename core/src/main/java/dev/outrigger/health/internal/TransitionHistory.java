@@ -55,7 +55,7 @@ final class TransitionHistory {
                     "",
                     ""));
         }
-        for (int i = 0; i < after.checks().size(); i++) {
+        for (int i = 0; i < before.checks().size(); i++) {
             addCheck(found, after, before.checks().get(i), after.checks().get(i));
         }
         if (before.status() != after.status()) {

@@ -141,8 +141,7 @@ public record VerdictExplanation(String message, Optional<String> action, Option
                 return new VerdictExplanation(describe(gate), reason);
             }
         }
-        boolean restoring = BuiltInProblem.RESTORING.label().equals(GATE + gate.name());
-        return new VerdictExplanation(describe(gate), restoring ? BuiltInProblem.RESTORING : BuiltInProblem.GATE);
+        return new VerdictExplanation(describe(gate), gate.problem().orElse(BuiltInProblem.GATE));
     }
 
     private static VerdictExplanation of(ShardReport shards) {
@@ -150,8 +149,7 @@ public record VerdictExplanation(String message, Optional<String> action, Option
     }
 
     private static VerdictExplanation ofShards(String message, BuiltInProblem cause, ShardReport shards) {
-        // The advice for clusters is about quorums, of which named shards tell nothing.
-        String action = shards.singleNode() || shards.named() ? cause.singleNodeAction() : cause.action();
+        String action = shards.singleNode() ? cause.singleNodeAction() : cause.action();
         return new VerdictExplanation(message, Optional.of(action), Optional.empty());
     }
 

@@ -92,7 +92,10 @@ final class ScrapeErrors {
             LogEntry.info(Log.of(LOGGER))
                     .with("source", failure.source())
                     .with("subject", failure.subject())
-                    .log(failure.name() + ": metrics source recovered");
+                    .log(failure.name()
+                            + (failure.stage() == Stage.FAMILY
+                                    ? ": no longer fails, or no longer exists"
+                                    : ": metrics source recovered"));
         }
     }
 

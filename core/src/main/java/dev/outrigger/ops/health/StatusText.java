@@ -21,10 +21,15 @@ import dev.outrigger.shard.ShardCounts;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Serves {@code GET /?verbose}: the {@link NodeStatus} as text for a terminal, with the verdict first. Runs on the event loop.
@@ -52,6 +57,7 @@ public final class StatusText implements Handler {
 
     private static final int MAX_MEMBERS = 20;
     private static final int MAX_STEPS = 3;
+    private static final int MAX_ADDRESSEES = 5;
 
     private final NodeStatus.Sources sources;
     private final String pathPrefix;
@@ -130,15 +136,28 @@ public final class StatusText implements Handler {
         }
     }
 
-    /** Returns what to do about the first problems. */
+    /** Returns what to do about the first problems. Each action stands once, after the members that it is for. */
     private static List<String> nextSteps(List<StatusProblems.Entry> problems) {
-        return problems.stream()
-                .filter(entry -> !entry.problem().action().isEmpty())
-                .map(entry -> entry.member().map(member -> member + ": ").orElse("")
-                        + entry.problem().action())
-                .distinct()
+        Map<String, Set<String>> membersByAction = new LinkedHashMap<>();
+        for (StatusProblems.Entry entry : problems) {
+            Set<String> members =
+                    membersByAction.computeIfAbsent(entry.problem().action(), action -> new LinkedHashSet<>());
+            entry.member().ifPresent(members::add);
+        }
+        membersByAction.remove("");
+        return membersByAction.entrySet().stream()
                 .limit(MAX_STEPS)
+                .map(step -> addressees(step.getValue()) + step.getKey())
                 .toList();
+    }
+
+    private static String addressees(Set<String> members) {
+        if (members.isEmpty()) {
+            return "";
+        }
+        int more = members.size() - MAX_ADDRESSEES;
+        return members.stream().limit(MAX_ADDRESSEES).collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more: " : ": ");
     }
 
     private static String verdict(NodeStatus status, OverallStatus health) {

@@ -101,7 +101,7 @@ public final class SummaryRoute implements Handler {
         NodeHealthSummary health = NodeHealthSummary.of(report);
         boolean checksPass = report.checks().stream().allMatch(check -> check.status() == CheckStatus.HEALTHY);
         MemberSummary summary = new MemberSummary(
-                health.status(), health.message(), checksPass, shards.latest(), Optional.of(details(report)));
+                health.status(), health.message(), checksPass, shards.latest(report), Optional.of(details(report)));
         Published before = latest;
         if (before != null && before.summary().equals(summary)) {
             latest = new Published(before.number(), summary, before.etag(), before.response(), nanoTime.getAsLong());
@@ -122,7 +122,7 @@ public final class SummaryRoute implements Handler {
                 shards.leading(),
                 shardsAllowRestart.get(),
                 problems,
-                shards.led(),
+                shards.led(report),
                 shards.named(),
                 MemberDetails.isFaultExpected(report));
     }

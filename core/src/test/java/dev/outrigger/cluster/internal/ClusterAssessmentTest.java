@@ -193,6 +193,36 @@ class ClusterAssessmentTest {
                         false)));
     }
 
+    private static MemberSummary withNamedShards(int impaired, int unavailable) {
+        MemberDetails details = new MemberDetails(
+                true,
+                true,
+                1,
+                Optional.of(true),
+                List.of(),
+                ShardIdSet.NONE,
+                Optional.of(new MemberDetails.NamedCounts(4, impaired, unavailable)),
+                false);
+        return new MemberSummary(
+                OverallStatus.DEGRADED, "Not all shards are healthy", true, Optional.empty(), Optional.of(details));
+    }
+
+    @Test
+    void namedShardsThatStillServeAreNoProblemOfTheirMemberWhileAnotherIsAway() {
+        assessment.addAnswer("n1", MemberStatus.UP, withNamedShards(4, 0));
+        assessment.addPeer("n2", MemberStatus.UP, peer(true, withNamedShards(4, 1)));
+        assessment.addPeer("n3", MemberStatus.UNREACHABLE, Optional.empty());
+
+        assertThat(result().problems()).extracting(MemberHealth::address).containsExactly("n3", "n2");
+    }
+
+    @Test
+    void degradedNamedShardsAreAProblemIfNobodyIsAway() {
+        assessment.addAnswer("n1", MemberStatus.UP, withNamedShards(1, 0));
+
+        assertThat(result().problems()).extracting(MemberHealth::address).containsExactly("n1");
+    }
+
     @Test
     void besideNamedShardsAnAbsentMemberBlocksRestartsUntilItIsDeclaredDead() {
         MemberDetails counts = new MemberDetails(
@@ -202,7 +232,7 @@ class ClusterAssessmentTest {
                 Optional.of(true),
                 List.of(),
                 ShardIdSet.NONE,
-                Optional.of(new MemberDetails.NamedCounts(1, 0)),
+                Optional.of(new MemberDetails.NamedCounts(1, 0, 0)),
                 false);
         MemberSummary named = new MemberSummary(OverallStatus.HEALTHY, "", true, Optional.empty(), Optional.of(counts));
         assessment.addAnswer("n1", MemberStatus.UP, named);

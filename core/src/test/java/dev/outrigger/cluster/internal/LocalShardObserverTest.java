@@ -18,14 +18,13 @@ class LocalShardObserverTest {
     private final FakeShardProvider provider = new FakeShardProvider();
     private final ManualMonitor monitor =
             new ManualMonitor(HealthMonitor.builder().shards(provider));
-    private final LocalShardObserver shards = LocalShardObserver.of(monitor.healthMonitor, monitor.clock);
+    private final LocalShardObserver shards = LocalShardObserver.of(monitor.healthMonitor);
 
     @Test
     void aMemberWithoutAProviderAlwaysHasNoShards() {
-        LocalShardObserver none =
-                LocalShardObserver.of(new ManualMonitor(HealthMonitor.builder()).healthMonitor, monitor.clock);
+        LocalShardObserver none = LocalShardObserver.of(new ManualMonitor(HealthMonitor.builder()).healthMonitor);
         monitor.clock.advance(Duration.ofHours(1));
-        assertThat(none.latest().orElseThrow().open()).isEqualTo(ShardIdSet.NONE);
+        assertThat(none.latest(monitor.report()).orElseThrow().open()).isEqualTo(ShardIdSet.NONE);
     }
 
     @Test
@@ -35,7 +34,7 @@ class LocalShardObserverTest {
                 shard(2, ShardStatus.UNAVAILABLE),
                 new ShardState(3, ShardStatus.HEALTHY, Leadership.NONE, 1, 1, 1));
         monitor.runDueChecks();
-        assertThat(shards.latest())
+        assertThat(shards.latest(monitor.report()))
                 .hasValue(new ShardSummary(
                         1_024,
                         ShardIdSet.parse("1-3"),
@@ -46,19 +45,31 @@ class LocalShardObserverTest {
 
     @Test
     void statesOfAProviderThatFailsAreKeptFor15Seconds() {
-        assertThat(shards.latest()).isEmpty();
+        assertThat(shards.latest(monitor.report())).isEmpty();
         monitor.runDueChecks();
         provider.failWith(new IllegalStateException("down"));
         monitor.advanceAndRun(Duration.ofSeconds(15));
-        assertThat(shards.latest()).isPresent();
-        monitor.clock.advance(Duration.ofNanos(1));
-        assertThat(shards.latest()).isEmpty();
+        assertThat(shards.latest(monitor.report())).isPresent();
+        monitor.advanceAndRun(Duration.ofMillis(50));
+        assertThat(shards.latest(monitor.report())).isEmpty();
+    }
+
+    @Test
+    void theOtherMembersKeepSeeingTheShardsOfASlowProvider() {
+        monitor.runDueChecks();
+        for (int second = 1; second <= 45; second++) {
+            monitor.advance(Duration.ofSeconds(1));
+            assertThat(shards.latest(monitor.report())).isPresent();
+            if (second % 9 == 0) {
+                monitor.runDueChecks();
+            }
+        }
     }
 
     @Test
     void idsThatAreTooHighAreUnknown() {
         provider.setStates(shard(0, ShardStatus.HEALTHY), shard(Integer.MAX_VALUE, ShardStatus.HEALTHY));
         monitor.runDueChecks();
-        assertThat(shards.latest()).isEmpty();
+        assertThat(shards.latest(monitor.report())).isEmpty();
     }
 }

@@ -19,7 +19,11 @@ class TroubleshootingPageTest {
 
     /** These reasons end the page, in its section on backups. */
     private static final EnumSet<BuiltInProblem> OF_BACKUPS = EnumSet.of(
-            BuiltInProblem.PAUSE, BuiltInProblem.RESTORING, BuiltInProblem.CLOSED_TABLES, BuiltInProblem.RESTORE_WAIT);
+            BuiltInProblem.PAUSE,
+            BuiltInProblem.RESTORING,
+            BuiltInProblem.PLANS_UNKNOWN,
+            BuiltInProblem.CLOSED_TABLES,
+            BuiltInProblem.RESTORE_WAIT);
 
     @Test
     void thePageHasTheTextsOfTheSidecar() throws IOException {
@@ -48,6 +52,7 @@ class TroubleshootingPageTest {
         return text.toString()
                 .replace("within 5 seconds", "within 5 seconds<!--SidecarAssembly.FILE_INTERVAL-->")
                 .replace("After 15 seconds", "After 15 seconds<!--ShardPoller.MAX_AGE-->")
+                .replace("engine 30 minutes", "engine 30 minutes<!--ShutdownDeadline.LIMIT-->")
                 .replace("After 1 minute", "After 1 minute<!--ProbeResponseCache.DEAD_NANOS-->")
                 .replace("only 12 seconds", "only 12 seconds<!--ClusterHealthCheck.NEWLY_AWAY_NANOS-->");
     }

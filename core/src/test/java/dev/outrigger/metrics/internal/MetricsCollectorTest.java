@@ -269,7 +269,7 @@ class MetricsCollectorTest {
         assertThat(log.lines())
                 .containsExactly(
                         "WARN s disk: These metrics are left out of the scrape. source=s subject=disk",
-                        "INFO s disk: metrics source recovered source=s subject=disk",
+                        "INFO s disk: no longer fails, or no longer exists source=s subject=disk",
                         "WARN s disk: These metrics are left out of the scrape. source=s subject=disk");
     }
 

@@ -5,6 +5,7 @@ import static dev.outrigger.shard.ShardStatus.UNAVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.health.ReadinessGate;
+import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthMonitorBuilder;
 import dev.outrigger.health.internal.HealthReport;
@@ -194,7 +195,7 @@ class NamedShardsTest {
         assertThat(NodeHealthSummary.of(poll(A.recovering(1, 2), B.status(DEGRADED)))
                         .message())
                 .isEqualTo("Not all shards are healthy");
-        assertThat(explanation().action()).hasValue("Search the log for shard errors.");
+        assertThat(explanation().action()).hasValue(BuiltInProblem.SHARDS_DEGRADED.action());
 
         client = client(builder -> builder.gate(ReadinessGate.closed("migration", "waits")));
         assertThat(poll(A.recovering(1, 2)).waitsForRecovery()).isFalse();

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class StatusTextTest {
@@ -61,6 +62,26 @@ class StatusTextTest {
 
     private String get() {
         return get(FakeRequest.get("/?verbose"));
+    }
+
+    @Test
+    void anActionForManyMembersStandsOnce() {
+        recovery.open();
+        List<MemberHealth> away = IntStream.rangeClosed(2, 8)
+                .mapToObj(n -> new MemberHealth(
+                        "n" + n,
+                        MemberStatus.UNREACHABLE,
+                        false,
+                        OverallStatus.UNKNOWN,
+                        "does not answer",
+                        Optional.empty(),
+                        Optional.empty()))
+                .toList();
+        cluster = Optional.of(new ClusterHealth(8, "n1", away, ShardIdSet.NONE, ShardIdSet.NONE, Map.of(), List.of()));
+
+        assertThat(get())
+                .containsOnlyOnce("Start the member.")
+                .contains("n2, n3, n4, n5, n6 and 2 more: Start the member.");
     }
 
     @Test

@@ -23,7 +23,7 @@ class SummaryRouteTest {
     private final SummaryRoute route = SummaryRoute.of(
             monitor.healthMonitor,
             ProblemTimes.of(monitor.healthMonitor, InstantSource.system()),
-            LocalShardObserver.of(monitor.healthMonitor, monitor.clock),
+            LocalShardObserver.of(monitor.healthMonitor),
             Optional::empty,
             monitor.clock);
 

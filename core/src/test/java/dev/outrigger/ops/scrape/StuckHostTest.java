@@ -84,7 +84,7 @@ class StuckHostTest {
 
         unlock();
         assertThat(scrapes.scrape()).contains("\nstuck 1\n", errors("s", 3));
-        assertThat(log.lines()).last().asString().startsWith("INFO s stuck: metrics source recovered");
+        assertThat(log.lines()).last().asString().startsWith("INFO s stuck: no longer fails");
     }
 
     @Test

@@ -101,7 +101,7 @@ final class Agent {
 
     private void start() {
         Optional<ConfiguredExporter> exporter =
-                AgentSettings.withRemedy(() -> ConfiguredSidecar.exporter(settings, exporterArgument, System.getenv()));
+                AgentSettings.withRemedy(() -> ConfiguredSidecar.exporter(settings, System.getenv()));
         OpsSidecarBuilder builder = AgentSettings.withRemedy(() -> ConfiguredSidecar.builder(settings, exporter));
         InetSocketAddress address = ConfiguredSidecar.address(settings);
         Optional<String> bindError = bindError(address);

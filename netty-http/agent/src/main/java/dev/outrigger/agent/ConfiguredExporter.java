@@ -16,7 +16,6 @@ import java.util.function.Consumer;
 final class ConfiguredExporter {
 
     private final Settings settings;
-    private final boolean exporterArgument;
     private final boolean namesOf020;
     private final ExporterHttp http;
     private final ReloadedRules rules;
@@ -26,9 +25,8 @@ final class ConfiguredExporter {
      *
      * @throws ExporterFileException if the file cannot be used
      */
-    ConfiguredExporter(Path file, Settings settings, boolean exporterArgument, Map<String, String> environment) {
+    ConfiguredExporter(Path file, Settings settings, Map<String, String> environment) {
         this.settings = settings;
-        this.exporterArgument = exporterArgument;
         namesOf020 = AgentSettings.namesOf020(settings);
         ReloadedRules.First first = new ReloadedRules.First(file);
         http = ExporterHttp.read(first.document().root(), environment);
@@ -64,7 +62,7 @@ final class ConfiguredExporter {
         if (!rules.excludeJvmMetrics()) {
             sidecar.metrics(JvmSeries.source(namesOf020));
         }
-        http.applyTo(sidecar, settings, exporterArgument, source);
+        http.applyTo(sidecar, settings, source);
     }
 
     private MetricsSource ownSeries() {

@@ -24,9 +24,9 @@ final class ConfiguredSidecar {
 
     private ConfiguredSidecar() {}
 
-    /** Like {@link #builder(Settings, Optional)}, for settings that do not come from the exporter's argument. */
+    /** Like {@link #builder(Settings, Optional)}, with the exporter's file that the settings name. */
     static OpsSidecarBuilder builder(Settings settings) {
-        return builder(settings, exporter(settings, false, System.getenv()));
+        return builder(settings, exporter(settings, System.getenv()));
     }
 
     /**
@@ -65,12 +65,11 @@ final class ConfiguredSidecar {
      *
      * @throws ExporterFileException if it cannot be used
      */
-    static Optional<ConfiguredExporter> exporter(
-            Settings settings, boolean exporterArgument, Map<String, String> environment) {
+    static Optional<ConfiguredExporter> exporter(Settings settings, Map<String, String> environment) {
         Optional<Path> file = AgentSettings.exporterFile(settings);
         return file.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new ConfiguredExporter(file.get(), settings, exporterArgument, environment));
+                : Optional.of(new ConfiguredExporter(file.get(), settings, environment));
     }
 
     /** Returns the address in settings that {@link #builder} has accepted. */

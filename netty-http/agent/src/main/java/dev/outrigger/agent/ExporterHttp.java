@@ -89,16 +89,15 @@ final class ExporterHttp {
      * Sets TLS, the password and the routes. Call it after {@link OpsSidecarBuilder#settings}.
      *
      * @param settings the agent's settings, including {@code exporter-names} and {@code explain-rules}
-     * @param exporterArgument whether the agent was given {@code [host:]port:file}
      * @param rules the source with the rules of the file
      * @throws IllegalArgumentException if a setting does not fit the file or the address
      */
-    void applyTo(OpsSidecarBuilder sidecar, Settings settings, boolean exporterArgument, JmxSource rules) {
+    void applyTo(OpsSidecarBuilder sidecar, Settings settings, JmxSource rules) {
         boolean tokens = settings.value(Setting.TOKEN_FILE).isPresent();
         boolean loopback = ConfiguredSidecar.address(settings).getAddress().isLoopbackAddress();
         // Serves only metrics and probes, since the operator has not chosen to expose more: jmx_exporter has no other
         // routes, and its password protects the whole port.
-        boolean restricted = !tokens && (password.isPresent() || (exporterArgument && !loopback));
+        boolean restricted = !tokens && (password.isPresent() || !loopback);
         Set<String> metricsPaths = metricsPaths(settings);
         tls.ifPresent(ofFile -> sidecar.tls(ofFile.with(settings)));
         if (restricted) {
@@ -120,11 +119,8 @@ final class ExporterHttp {
                 // would show what a password protects.
                 Agent.LOG.warn("explain-rules has no effect, because this port serves only metrics and probes without"
                         + " token-file. Set token-file, and send a token to /rules.");
-            } else if (tokens || loopback) {
-                sidecar.route(RulesRoute.of(rules, settings));
             } else {
-                AgentSettings.refuse(
-                        settings, "explain-rules", "token-file too, since other machines can reach the address");
+                sidecar.route(RulesRoute.of(rules, settings));
             }
         }
         Optional<PasswordGuard> guard = password.map(expected -> new PasswordGuard(expected, tokens));

@@ -40,9 +40,7 @@ class ExporterArgumentTest {
 
     private static OpsSidecar start(String options, Map<String, String> environment) {
         Settings settings = settings(options, environment);
-        return ConfiguredSidecar.builder(
-                        settings,
-                        ConfiguredSidecar.exporter(settings, new Arguments(options).areOfExporter(), environment))
+        return ConfiguredSidecar.builder(settings, ConfiguredSidecar.exporter(settings, environment))
                 .drainDelay(Duration.ZERO)
                 .start();
     }

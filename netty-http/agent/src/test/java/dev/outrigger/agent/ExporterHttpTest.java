@@ -64,7 +64,7 @@ final class ExporterHttpTest {
     }
 
     @Test
-    void theArgumentOpensOnlyMetricsAndProbesWithoutMessagesToOtherMachines() throws IOException {
+    void aFileOpensOnlyMetricsAndProbesWithoutMessagesToOtherMachines() throws IOException {
         try (ExporterServer server = ExporterServer.start("", EVERYWHERE)) {
             assertRestricted(server);
             assertRestricted(server, TOKEN);
@@ -72,12 +72,10 @@ final class ExporterHttpTest {
     }
 
     @Test
-    void allRoutesAreServedOnLoopbackWithTokensOrWithoutTheArgument() throws IOException {
+    void allRoutesAreServedOnLoopbackOrWithTokens() throws IOException {
         try (ExporterServer local = ExporterServer.start("");
-                ExporterServer bySetting = ExporterServer.startWithoutArgument("", EVERYWHERE);
                 ExporterServer withTokens = ExporterServer.start("", EVERYWHERE, tokens())) {
             assertComplete(local);
-            assertComplete(bySetting);
             assertComplete(withTokens, TOKEN);
             assertThat(withTokens.get("/metrics").status()).isEqualTo(401);
             assertThat(withTokens.get("/-/healthy").status()).isEqualTo(200);
@@ -201,7 +199,7 @@ final class ExporterHttpTest {
 
     @Test
     void aPasswordWithoutTokensClosesTheOtherRoutesAtAnyAddress() throws IOException {
-        try (ExporterServer server = ExporterServer.startWithoutArgument(PASSWORD)) {
+        try (ExporterServer server = ExporterServer.start(PASSWORD)) {
             assertRestricted(server, RIGHT);
         }
         assertThatIllegalArgumentException()
@@ -243,9 +241,6 @@ final class ExporterHttpTest {
             assertThat(server.get(RULES).status()).isEqualTo(404);
             assertThat(server.get("/metrics").text()).contains(SERIES);
         }
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> ExporterServer.startWithoutArgument("", EXPLAIN, EVERYWHERE))
-                .withMessageContainingAll("explain-rules", "token-file");
     }
 
     @Test

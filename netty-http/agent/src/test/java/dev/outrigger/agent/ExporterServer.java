@@ -39,13 +39,9 @@ final class ExporterServer implements AutoCloseable {
         this.sidecar = sidecar;
     }
 
-    /** Starts as with the exporter's argument. A setting is {@code name=value}. */
+    /** Starts a sidecar. A setting is {@code name=value}. */
     static ExporterServer start(String yaml, String... settings) {
-        return new ExporterServer(builder(yaml, true, settings).start());
-    }
-
-    static ExporterServer startWithoutArgument(String yaml, String... settings) {
-        return new ExporterServer(builder(yaml, false, settings).start());
+        return new ExporterServer(builder(yaml, settings).start());
     }
 
     static List<String> warnings(String yaml) {
@@ -58,7 +54,7 @@ final class ExporterServer implements AutoCloseable {
         return new YamlDocument("a.yml", yaml.getBytes(UTF_8));
     }
 
-    private static OpsSidecarBuilder builder(String yaml, boolean argument, String... pairs) {
+    private static OpsSidecarBuilder builder(String yaml, String... pairs) {
         Map<String, String> values = new HashMap<>(Map.of("address", "127.0.0.1", "port", "0"));
         for (String pair : pairs) {
             values.put(pair.split("=", 2)[0], pair.split("=", 2)[1]);
@@ -73,7 +69,6 @@ final class ExporterServer implements AutoCloseable {
                 .applyTo(
                         builder,
                         settings,
-                        argument,
                         JmxSource.of("*:*").withRules(JmxRules.builder().build()));
         return builder.listen("127.0.0.1", 0);
     }

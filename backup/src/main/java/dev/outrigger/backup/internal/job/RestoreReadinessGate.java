@@ -3,6 +3,8 @@ package dev.outrigger.backup.internal.job;
 import dev.outrigger.backup.internal.operation.restore.MissingTables;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.health.ReadinessGate;
+import dev.outrigger.health.internal.BuiltInProblem;
+import dev.outrigger.health.internal.MonitoredGate;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -18,10 +20,14 @@ public final class RestoreReadinessGate {
     /** Everybody who may call a probe can read it, so it names no table. */
     private static final String PHASE = "downloading tables of a backup";
 
-    private final ReadinessGate gate = ReadinessGate.opened("restoring");
+    private final MonitoredGate gate = new MonitoredGate("restoring", "");
     private final Map<RestoreId, MissingTables> missingTables = new HashMap<>(); // guarded by this
 
     private BooleanSupplier mayHaveLostData = () -> true; // guarded by this
+
+    public RestoreReadinessGate() {
+        gate.open();
+    }
 
     public ReadinessGate gate() {
         return gate;
@@ -41,7 +47,7 @@ public final class RestoreReadinessGate {
 
     /** Closes the gate until the plans of restores are known. */
     public void closeUntilKnown() {
-        gate.close("the plans of restores have not been read yet");
+        gate.close(BuiltInProblem.PLANS_UNKNOWN.label(), BuiltInProblem.PLANS_UNKNOWN);
     }
 
     /** Replaces the missing tables of all restores. */
@@ -81,7 +87,7 @@ public final class RestoreReadinessGate {
         if (names.isEmpty() || (canServe && !mayHaveLostData.getAsBoolean())) {
             gate.open();
         } else {
-            gate.close("being restored: " + String.join(", ", names));
+            gate.close("being restored: " + String.join(", ", names), BuiltInProblem.RESTORING);
         }
     }
 }

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JmxBeanReader {
 
+    private static final Set<String> CPU_LOAD = Set.of("CpuLoad", "SystemCpuLoad");
+
     private final ObjectName name;
     private final BeanMetricNames names;
     private final JmxSelection selection;
@@ -156,8 +158,20 @@ public final class JmxBeanReader {
             return failed(fault);
         }
         returnsOthers = values.size() + absent > attributes.length;
+        if (kind.domain.equals("java.lang") && "OperatingSystem".equals(kind.type)) {
+            shareCpuLoad(values);
+        }
         values.forEach(numbers::add);
         return numbers.end();
+    }
+
+    /** Gives both attributes the value that was read first. They are one getter, which measures the time since its last call. */
+    private static void shareCpuLoad(List<Attribute> values) {
+        values.stream()
+                .filter(value -> CPU_LOAD.contains(value.getName()))
+                .findFirst()
+                .ifPresent(first -> values.replaceAll(value ->
+                        CPU_LOAD.contains(value.getName()) ? new Attribute(value.getName(), first.getValue()) : value));
     }
 
     /**
