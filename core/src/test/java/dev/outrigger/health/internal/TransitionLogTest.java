@@ -133,7 +133,7 @@ class TransitionLogTest {
         ManualMonitor monitor = start(CheckOptions.readiness().nonCritical());
         check.setResult(HealthResult.unhealthy("slow"));
         monitor.advanceAndRun(Duration.ofSeconds(5));
-        gate.close("table orders");
+        ((MonitoredGate) gate).close("table orders", BuiltInProblem.RESTORING);
         check.setResult(HealthResult.healthy());
         monitor.advanceAndRun(Duration.ofSeconds(5));
 
@@ -265,7 +265,7 @@ class TransitionLogTest {
     @Test
     void gatesAndShardsHaveTheirReasonsToo() {
         ManualMonitor monitor = start(CheckOptions.readiness());
-        gate.close("table orders");
+        ((MonitoredGate) gate).close("table orders", BuiltInProblem.RESTORING);
         shards.setStates(FakeShardProvider.shard(0, ShardStatus.UNAVAILABLE));
         monitor.advanceAndRun(Duration.ofSeconds(1));
         assertThat(lines(monitor))
