@@ -808,10 +808,13 @@ public final class OpsSidecarBuilder implements Registrar {
      * then not ready, but stays live. The grace begins when the job asks for the write lock or closes a table. After
      * the pause, the check may take {@linkplain CheckOptions#rise(int) rise} calls to pass. The node stays live unless
      * {@linkplain CheckOptions#fall(int) fall} calls in a row have failed since. Until the check passes again, no retry
-     * and no other job extends this limit. A check that failed before the pause gets no grace. The limit also ends the
-     * {@linkplain #pauseHostCalls pause of the calls} for a closed engine, but not within its first 5 seconds.
+     * and no other job extends this limit. A check that failed before the pause gets no grace.
      *
-     * <p>Default: 30 minutes. Raise it if closing, copying and opening your tables takes longer. Lower it to have a
+     * <p>While the {@linkplain #pauseHostCalls calls are paused} for a closed engine, the grace stands still, and each
+     * liveness check keeps its last result. It fails without being called once a single close or open action has run
+     * for this limit, and for at least 5 minutes.
+     *
+     * <p>Default: 30 minutes. Raise it if your engine takes longer to close or to open. Lower it to have a
      * node restarted sooner whose engine hangs in a pause.
      *
      * @param limit 0 to 24 hours; with 0, no failure is excused
@@ -831,7 +834,8 @@ public final class OpsSidecarBuilder implements Registrar {
      *   <li>At a stop, the pause begins before the first {@linkplain #whenDrained shutdown hook}, or at the end of
      *       {@link OpsSidecar#drainAndWait()}. It does not end.
      *   <li>If {@code DirectoryTables} closes the last open table, the pause lasts until the open action has succeeded,
-     *       and at most for the {@link #livenessGrace}. After 5 seconds the node is not ready, but stays live.
+     *       however long that takes. After 5 seconds the node is not ready. It stays live unless a close or open action
+     *       {@linkplain #livenessGrace hangs}.
      *   <li>If other tables stay open, the pause covers only the close action, for at most 5 seconds.
      * </ul>
      *

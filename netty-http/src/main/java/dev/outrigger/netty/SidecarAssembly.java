@@ -370,7 +370,7 @@ final class SidecarAssembly {
             String prefix, HealthRoutes health, Optional<SecretStore> secrets, long droppedEvents) {
         List<MetricsSource> sources = new ArrayList<>();
         sources.add(requestMetrics);
-        sources.add(HealthMetrics.of(prefix, health::report, cluster::hasLeaveFailed));
+        sources.add(HealthMetrics.of(prefix, health::report, cluster::hasLeaveFailed, monitor.hostCalls()));
         sources.addAll(cluster.metrics());
         if (secrets.isPresent()) {
             sources.add(MetricsSource.of(

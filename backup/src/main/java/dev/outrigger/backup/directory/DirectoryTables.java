@@ -200,8 +200,8 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
      * {@code .NAME.outrigger} beside the directory, and touches nothing else in the parent.
      *
      * @param directory the directory of the engine, or a symbolic link to it. It need not exist
-     * @param closer stops the engine, if it runs: when it returns, nobody uses the files until the opener is called. If it throws, the engine
-     *     counts as running
+     * @param closer stops the engine, if it runs: when it returns, nobody uses the files until the opener is called. If it throws, the job
+     *     fails. The opener is then called if no file of the directory is open, which only Linux tells. Otherwise the engine counts as running
      * @param opener starts the engine again. If it throws, the library calls it again with pauses until it returns
      */
     public static DirectoryTablesBuilder oneTable(Path directory, TableAction closer, TableAction opener) {
@@ -215,7 +215,8 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
      *
      * @param root the directory with the tables, on one file system
      * @param closer closes a table, if it is open: when it returns, nobody uses the files until the opener is called. Reads and writes wait
-     *     or fail meanwhile. If it throws, the table stays open. Each restore calls it, even for a table that does not exist. Its exception
+     *     or fail meanwhile. If it throws, the job of the table fails. The opener is then called if no file of the table is open, which
+     *     only Linux tells. Otherwise the table counts as open. Each restore calls it, even for a table that does not exist. Its exception
      *     is ignored only if the directory is missing, this process has never seen the table, and none of its files is open. It should
      *     not create a missing table: the restore moves such a directory to {@code .outrigger/set-aside}
      * @param opener opens a table again, or one that is new. If it throws, the table stays closed, and the library
@@ -455,7 +456,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
         boolean reopens = !closer.isMissing(table);
         section.beforeClose(table);
         try {
-            closer.close(table);
+            closer.close(table, () -> undo(staged, reopens));
         } finally {
             section.afterClose();
         }

@@ -148,7 +148,7 @@ final class LiveTable {
     private <T> T closeAndRun(LockedSection section, String reason, Callable<T> action) throws Exception {
         long begin = System.nanoTime();
         try {
-            actions.close(name);
+            actions.close(name, this::reopenAfterFailedClose);
         } finally {
             section.afterClose();
         }
@@ -160,6 +160,14 @@ final class LiveTable {
                 long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
                 LOG.info("Table {} was closed for {} ms to take its snapshot. {}", name, millis, reason);
             }
+        }
+    }
+
+    private void reopenAfterFailedClose() {
+        try {
+            reopen();
+        } catch (Exception | Error e) {
+            LOG.debug("Table {} stays closed for now. The job reports the failure of the close action", name, e);
         }
     }
 

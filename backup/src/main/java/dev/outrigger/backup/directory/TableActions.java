@@ -50,13 +50,24 @@ final class TableActions {
         return seen.contains(table.value());
     }
 
-    /** Tells whether the engine may have a table open. It may go on after somebody has moved or deleted the directory. */
+    /**
+     * Tells whether the engine may have a table open. It may go on after somebody has moved or deleted the directory, and an engine with one
+     * table runs before it has a file.
+     */
     boolean mayBeOpen(TableName table) throws IOException {
-        return hasSeen(table) || data.exists(table) || OpenFiles.isAnyOpen(settings.process, data.realDirectory(table));
+        return settings.isOneTable
+                || hasSeen(table)
+                || data.exists(table)
+                || OpenFiles.isAnyOpen(settings.process, data.realDirectory(table));
     }
 
-    /** Closes a table. If the action throws, the table counts as open. */
-    void close(TableName table) throws Exception {
+    /**
+     * Closes a table. An action may stop the engine and then throw, as Derby does. So after an exception the table counts as open only if it
+     * has open files.
+     *
+     * @param reopen runs before that exception is thrown on, if the table counts as closed. Must not throw
+     */
+    void close(TableName table, Runnable reopen) throws Exception {
         if (!mayBeOpen(table)) {
             settings.closer.run(table);
             return;
@@ -66,9 +77,14 @@ final class TableActions {
         boolean hasBegunOutage = false;
         try {
             hasBegunOutage = isLastOpen(table) && pauseUntilOpen(table, job);
-            settings.closer.run(table);
+            run(settings.closer, table);
         } catch (Exception | Error e) {
-            if (hasBegunOutage) {
+            if (data.unclosed.isShutDown(table)) {
+                LOG.warn(
+                        "The close action of table {} has failed, but has left no file open. The table counts as closed",
+                        table);
+                reopen.run();
+            } else if (hasBegunOutage) {
                 resumeCalls();
             }
             throw e;
@@ -84,8 +100,18 @@ final class TableActions {
      */
     void open(TableName table) throws Exception {
         requireRunningNode();
-        settings.opener.run(table);
+        run(settings.opener, table);
         resumeCalls();
+    }
+
+    /** Runs an action. While the engine is closed no check can notice that it hangs, so the pause watches its time. */
+    private void run(DirectoryTables.TableAction action, TableName table) throws Exception {
+        Optional<Runnable> end = outage().map(found -> found.pause.beginAction());
+        try {
+            action.run(table);
+        } finally {
+            end.ifPresent(Runnable::run);
+        }
     }
 
     /** Records that a closed table will not be opened, since it is gone. An empty node is not paused. */
@@ -116,8 +142,12 @@ final class TableActions {
         return true;
     }
 
-    private synchronized Optional<TableName> closedLast() {
-        return outage.map(Outage::table);
+    private synchronized Optional<Outage> outage() {
+        return outage;
+    }
+
+    private Optional<TableName> closedLast() {
+        return outage().map(Outage::table);
     }
 
     private synchronized void resumeCalls() {

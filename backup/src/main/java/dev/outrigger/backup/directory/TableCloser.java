@@ -51,13 +51,17 @@ final class TableCloser {
         return !settings.isOneTable && Files.notExists(data.directory(table), NOFOLLOW_LINKS);
     }
 
-    /** Closes the table that a restore replaces. The action may fail only for a table that the host cannot know. */
-    void close(TableName table) throws Exception {
+    /**
+     * Closes the table that a restore replaces. The action may fail only for a table that the host cannot know.
+     *
+     * @param reopen as for {@link TableActions#close}
+     */
+    void close(TableName table, Runnable reopen) throws Exception {
         // Before the action, which may close some files and then fail.
         boolean wasMissing = isMissing(table);
         boolean isNew = wasMissing && !data.actions.mayBeOpen(table);
         try {
-            data.actions.close(table);
+            data.actions.close(table, reopen);
         } catch (Exception e) {
             if (e instanceof InterruptedException) {
                 throw e;
@@ -128,7 +132,7 @@ final class TableCloser {
         HostCalls.Pause pause = HostPauseRecorder.current().pauseCalls(HostCalls.Scope.TABLE);
         try {
             endCalls(pause.calls());
-            data.actions.close(table);
+            data.actions.close(table, () -> {}); // The old table is opened when it is back.
             data.unclosed.requireNone(table);
         } catch (Exception | Error e) { // The old table must return in any case.
             LOG.error(

@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.disk.OpenFiles;
 import dev.outrigger.backup.internal.host.RestoreObstacle;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * action itself opens or reopens.
  */
 final class UnclosedFileCheck {
+
+    private static final Log LOG = Log.of("outrigger.backup");
 
     private static final String REMEDY =
             "The application's developer must make the close action shut the engine down. Until then, stop the node and"
@@ -61,6 +64,27 @@ final class UnclosedFileCheck {
                 table, "the application's close action has left " + files + " open for writing", REMEDY);
         obstacles.put(table, obstacle);
         return Optional.of(obstacle);
+    }
+
+    /**
+     * Tells whether a close action that has thrown has stopped the engine all the same: no file of the table is open, not even for reading.
+     * Returns false if the system does not tell, since a second instance of a running engine could destroy the data.
+     */
+    boolean isShutDown(TableName table) {
+        boolean interrupted = Thread.interrupted(); // Otherwise no file could be read.
+        try {
+            LockSafeFileCloser.of(settings.process, data.realOwn).release(); // The library's own streams do not count.
+            OpenFiles open = readDescriptors(table);
+            return open.isKnown()
+                    && open.names(data.realDirectory(table)).stream().allMatch(this::isLeftOut);
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("The open files of table {} cannot be listed, so it counts as open", table, e);
+            return false;
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /** Fails if the close action has left a file open. */

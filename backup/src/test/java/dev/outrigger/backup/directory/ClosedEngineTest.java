@@ -23,6 +23,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When the sidecar may call a host whose tables a job closes, and what happens if the host uses them all the same. */
@@ -116,12 +118,70 @@ class ClosedEngineTest {
         assertThat(events).containsExactly("snapshot");
     }
 
-    @Test
-    void aCloseActionThatThrowsEndsThePause() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"false, READ", "false, WRITE", "true, READ", "true, WRITE"})
+    void aCloseActionThatThrowsAndLeavesAFileOpenEndsThePause(boolean restores, StandardOpenOption mode)
+            throws Exception {
         open(builder(), ORDERS);
         onClose = table -> fail();
 
-        assertThatThrownBy(this::backUp).hasMessageContaining("port in use");
+        try (FileChannel engine = FileChannel.open(host.root.resolve("orders/1.log"), mode)) {
+            assertThatThrownBy(() -> backUpOrRestore(restores)).hasMessageContaining("port in use");
+            assertThat(engine.isOpen()).isTrue();
+        }
+
+        assertThat(events).containsExactly("close paused");
+        assertThat(calls.isPaused()).isFalse();
+        assertThat(host.contents(ORDERS)).isEqualTo(OLD);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void aCloseActionThatStopsTheEngineAndThrowsIsFollowedByTheOpenAction(boolean restores, boolean hasNeighbour)
+            throws Exception {
+        open(
+                builder().excluded(file -> file.equals("trace")).fingerprint(table -> note("snapshot")),
+                hasNeighbour ? new TableName[] {ORDERS, USERS} : new TableName[] {ORDERS});
+        Path trace = host.root.resolve("orders/trace");
+        try (FileChannel engine = FileChannel.open(host.root.resolve("orders/1.log"), WRITE);
+                FileChannel log = FileChannel.open(trace, WRITE, StandardOpenOption.CREATE)) {
+            onClose = table -> {
+                engine.close();
+                fail();
+            };
+
+            assertThatThrownBy(() -> backUpOrRestore(restores)).hasMessageContaining("port in use");
+            assertThat(log.isOpen()).isTrue();
+        }
+
+        assertThat(events).containsExactly("close paused", "open paused");
+        assertThat(calls.isPaused()).isFalse();
+        assertThat(host.root.resolve("orders/1.log")).hasContent("old");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void afterACloseActionThatThrowsThePauseLastsUntilTheOpenActionReturns(boolean restores) throws Exception {
+        open(builder(), ORDERS);
+        onClose = table -> fail();
+        onOpen = table -> fail();
+
+        assertThatThrownBy(() -> backUpOrRestore(restores)).hasMessageContaining("could not be opened again");
+        assertThat(calls.isPaused()).isTrue();
+
+        onOpen = table -> {};
+        await().until(() -> !calls.isPaused());
+        assertThat(host.contents(ORDERS)).isEqualTo(OLD);
+    }
+
+    @Test
+    void theOnlyTableIsPausedForARestoreEvenIfItHasNoFileYet() throws Exception {
+        tables = DirectoryTables.oneTable(directory.resolve("one"), table -> note("close"), table -> note("open"))
+                .open();
+
+        inJob(() -> commit(TestHost.stage(tables, "r1", new TableName("data"), true, RESTORED)));
+
+        assertThat(events).containsExactly("close paused", "open paused");
         assertThat(calls.isPaused()).isFalse();
     }
 

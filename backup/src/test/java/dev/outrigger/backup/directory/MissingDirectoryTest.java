@@ -140,7 +140,7 @@ class MissingDirectoryTest {
 
         assertThatThrownBy(() -> tables.commit(TestHost.stage(tables, "r1", ORDERS, true, RESTORED)))
                 .hasMessage("the host fails");
-        assertThat(calls).containsExactly("close [old]");
+        assertThat(calls).containsExactly("close [old]", "open [old]");
     }
 
     @Test

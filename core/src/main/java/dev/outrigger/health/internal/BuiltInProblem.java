@@ -29,7 +29,7 @@ public enum BuiltInProblem {
             "pause:ID",
             "A backup or restore has kept the engine closed for 5 seconds, or a liveness check fails while such a job blocks the engine. The node stays live for now, but is not ready.",
             "`/api/v1/jobs/ID`, and at the `outrigger.backup` log. For a restore in a cluster, ID is the id of the restore.",
-            "Wait, since a restart would interrupt the job. If the check does not recover, the liveness probe fails at the latest when liveness-grace ends."),
+            "Wait, since a restart would interrupt the job. If the engine does not open, repair the cause that the log names."),
 
     RESTORING(
             "gate:restoring",

@@ -93,7 +93,8 @@ public final class FailureWarmUp {
                 new TrafficConditions(CheckScope.LOCAL, true),
                 healthy
                         ? Optional.empty()
-                        : Optional.of(new CallPause(Optional.of(new JobPauses.Job(NAME, NAME)), true)));
+                        : Optional.of(
+                                new CallPause(Optional.of(new JobPauses.Job(NAME, NAME)), CallPause.Stage.OUTAGE)));
     }
 
     private static CheckReport check(

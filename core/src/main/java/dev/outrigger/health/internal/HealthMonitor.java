@@ -103,9 +103,6 @@ public final class HealthMonitor implements AutoCloseable {
     /** The pause that the last tick has found. Guarded by the lock. */
     private Optional<CallPause> pause = Optional.empty();
 
-    /** The {@link HostCalls#overruns()} that the last tick has found. Guarded by the lock. */
-    private long overruns;
-
     /** The active time of the last tick. Guarded by the lock. */
     private long tickedAt;
 
@@ -289,7 +286,8 @@ public final class HealthMonitor implements AutoCloseable {
 
     /** Lets the pauses of the node's jobs excuse failing liveness checks of the host, and pause its calls. Call it before the start. */
     public void watch(JobPauses pauses) {
-        pauses.useClock(clock::elapsedNanos);
+        // The grace stands still while the engine is closed, since no check can show then that it passes.
+        pauses.useClock(() -> clock.elapsedNanos() - hostCalls.closedNanos());
         pauses.useCalls(hostCalls);
         synchronized (lock) {
             for (ScheduledCheck check : checks) {
@@ -433,19 +431,16 @@ public final class HealthMonitor implements AutoCloseable {
         long pausedNanos = before.isPresent() ? Math.max(0, now - tickedAt) : 0;
         tickedAt = now;
         pause = hostCalls.state();
-        long overrunsBefore = overruns;
-        overruns = hostCalls.overruns();
-        boolean overrun = overruns != overrunsBefore;
-        if (before.isEmpty() && pause.isEmpty() && !overrun) {
+        if (before.isEmpty() && pause.isEmpty()) {
             return false;
         }
         for (ScheduledCheck check : allChecks) {
-            check.follow(pause, pausedNanos, overrun);
+            check.follow(pause, pausedNanos);
         }
         if (shardPoller != null) {
-            shardPoller.follow(pause, pausedNanos, overrun);
+            shardPoller.follow(pause, pausedNanos);
         }
-        return overrun || !pause.equals(before);
+        return !pause.equals(before);
     }
 
     /** Looks for the changes of which nothing tells the monitor. */
@@ -470,7 +465,7 @@ public final class HealthMonitor implements AutoCloseable {
 
     private long untilNextEvent(long now) {
         long wait = unpublished || gates.isAnyClosed() ? REPUBLISH_INTERVAL : MAX_WAIT;
-        wait = Math.min(wait, Math.min(hostCalls.untilChange(), startGrace.untilLimit()));
+        wait = Math.min(wait, Math.min(hostCalls.untilChange(pause), startGrace.untilLimit()));
         boolean running = shardPoller != null && shardPoller.isAwaited();
         if (shardPoller != null) {
             wait = Math.min(wait, shardPoller.nextEventAt() - now);

@@ -1,5 +1,6 @@
 package dev.outrigger.health.internal;
 
+import dev.outrigger.health.internal.CallPause.Stage;
 import dev.outrigger.log.ExpectedFailure;
 import dev.outrigger.log.Log;
 import java.lang.management.ManagementFactory;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -32,12 +34,15 @@ public final class HostCalls {
     /** A pause up to this length changes no verdict. */
     static final Duration BRIEF = Duration.ofSeconds(5);
 
+    /** A close or open action may take this long, whatever the liveness grace is. A restart would only begin a long recovery again. */
+    static final Duration MIN_ACTION_LIMIT = Duration.ofMinutes(5);
+
     /** Admits each call, and records none. */
     public static final HostCalls NEVER_PAUSED = new HostCalls(false, () -> 0, Duration.ZERO, () -> {});
 
     private final boolean mayPause;
     private final LongSupplier nanoTime;
-    private final long graceNanos;
+    private final Duration actionLimit;
     private final Runnable onChange;
 
     // Guarded by this.
@@ -46,10 +51,13 @@ public final class HostCalls {
     /** The threads that are within a call, unless a pause has waited for that call in vain. */
     private final List<Thread> callers = new ArrayList<>();
 
-    private long overruns;
+    /** How long the engine has been closed in all, until {@link #updatedAt}. */
+    private long closedNanos;
+
+    private long updatedAt;
 
     /**
-     * @param grace how long a closed engine is not called at most
+     * @param grace how long a close or open action may run, if that is more than {@link #MIN_ACTION_LIMIT}
      * @param onChange runs when a pause begins or ends, but not when its time is over; must not block
      */
     HostCalls(LongSupplier nanoTime, Duration grace, Runnable onChange) {
@@ -59,7 +67,7 @@ public final class HostCalls {
     private HostCalls(boolean mayPause, LongSupplier nanoTime, Duration grace, Runnable onChange) {
         this.mayPause = mayPause;
         this.nanoTime = nanoTime;
-        this.graceNanos = Math.max(grace.toNanos(), BRIEF.toNanos()); // Even without a grace, a close must be safe.
+        this.actionLimit = grace.compareTo(MIN_ACTION_LIMIT) > 0 ? grace : MIN_ACTION_LIMIT;
         this.onChange = onChange;
     }
 
@@ -67,7 +75,7 @@ public final class HostCalls {
     public enum Scope {
         /** One table is being closed. Lasts {@link #BRIEF}. */
         TABLE,
-        /** The last open table is closed. Lasts as long as the liveness grace, and makes the node unready after {@link #BRIEF}. */
+        /** The last open table is closed. Lasts until it is ended, and makes the node unready after {@link #BRIEF}. */
         ENGINE,
         /** The node stops. Lasts for ever. */
         NODE
@@ -82,6 +90,9 @@ public final class HostCalls {
         private volatile long beganAt;
         private volatile boolean ended;
 
+        /** For each running close or open action, the age of this pause when the action began. */
+        private final List<Long> actions = new CopyOnWriteArrayList<>();
+
         Pause(Scope scope, Optional<JobPauses.Job> job) {
             this.scope = scope;
             this.job = job;
@@ -90,6 +101,17 @@ public final class HostCalls {
         /** Returns the calls that this pause keeps from beginning. */
         public HostCalls calls() {
             return calls;
+        }
+
+        /** Notes that a close or open action begins while the engine is closed. Returns what the caller runs at its end. */
+        public Runnable beginAction() {
+            HostCalls current = calls;
+            Long age = current.mayPause ? current.nanoTime() - beganAt : 0;
+            actions.add(age); // The monitor wakes up several times before the limit, so it needs no notice.
+            return () -> {
+                actions.remove(age);
+                calls.changed();
+            };
         }
 
         /** Ends the pause. A second call does nothing. */
@@ -166,6 +188,17 @@ public final class HostCalls {
         return mayPause && state().isPresent();
     }
 
+    /** Returns the time of the clock that measures the pauses. */
+    public long nanoTime() {
+        return nanoTime.getAsLong();
+    }
+
+    /** Returns how long the oldest present pause has lasted; zero without one. */
+    public synchronized Duration pauseAge() {
+        long now = update();
+        return Duration.ofNanos(pauses.isEmpty() ? 0 : now - pauses.get(0).beganAt);
+    }
+
     /** Returns the pause, if a job has had the whole engine closed for {@link #BRIEF} or longer. */
     public Optional<CallPause> closedEngine() {
         return mayPause ? state().filter(CallPause::isOutage) : Optional.empty();
@@ -174,7 +207,7 @@ public final class HostCalls {
     /** Waits until no job pauses the calls for a closed table or engine. The pause of a node that stops is not waited for. */
     public synchronized void awaitOpen() throws InterruptedException {
         while (state().isPresent() && pauses.stream().anyMatch(pause -> pause.scope != Scope.NODE)) {
-            TimeUnit.NANOSECONDS.timedWait(this, Math.min(untilChange(), BRIEF.toNanos()));
+            TimeUnit.NANOSECONDS.timedWait(this, Math.min(untilChange(state()), BRIEF.toNanos()));
         }
     }
 
@@ -220,7 +253,7 @@ public final class HostCalls {
     void begin(Pause pause) {
         if (mayPause) {
             synchronized (this) {
-                pause.beganAt = nanoTime.getAsLong();
+                pause.beganAt = update();
                 pause.calls = this;
                 pauses.add(pause);
             }
@@ -233,45 +266,78 @@ public final class HostCalls {
         if (pauses.isEmpty()) {
             return Optional.empty();
         }
-        long now = nanoTime.getAsLong();
-        pauses.removeIf(pause -> pause.ended);
-        if (pauses.removeIf(pause -> pause.scope == Scope.ENGINE && now - pause.beganAt >= graceNanos)) {
-            overruns++;
-        }
-        pauses.removeIf(pause -> now - pause.beganAt >= limitOf(pause));
+        long now = update();
+        CallPause worst = null;
         for (Pause pause : pauses) {
-            if (pause.scope == Scope.ENGINE && now - pause.beganAt >= BRIEF.toNanos()) {
-                return Optional.of(new CallPause(pause.job, true));
+            Stage stage = stageOf(pause, now);
+            if (worst == null || stage.compareTo(worst.stage()) > 0) {
+                worst = new CallPause(pause.job, stage);
             }
         }
-        return pauses.isEmpty() ? Optional.empty() : Optional.of(new CallPause(pauses.get(0).job, false));
+        return Optional.ofNullable(worst);
     }
 
-    /** Returns how often {@link #state} has found the grace over while the engine was still closed. */
-    synchronized long overruns() {
-        return overruns;
+    /** Returns how long one close or open action may run before it counts as hung. */
+    Duration actionLimit() {
+        return actionLimit;
     }
 
-    /** Returns the nanoseconds after which {@link #state} changes by itself. */
-    synchronized long untilChange() {
+    /** Returns how long the engine has been closed in all, the present pause included. */
+    synchronized long closedNanos() {
+        update();
+        return closedNanos;
+    }
+
+    /** Returns the nanoseconds after which {@link #state} may differ by itself from what it has returned; zero if it does so already. */
+    synchronized long untilChange(Optional<CallPause> known) {
+        if (!state().equals(known)) {
+            return 0;
+        }
         long wait = Long.MAX_VALUE;
         for (int i = 0; i < pauses.size(); i++) {
-            long age = nanoTime.getAsLong() - pauses.get(i).beganAt;
-            wait = Math.min(wait, (age < BRIEF.toNanos() ? BRIEF.toNanos() : limitOf(pauses.get(i))) - age);
+            long age = updatedAt - pauses.get(i).beganAt;
+            long left = age < BRIEF.toNanos() ? BRIEF.toNanos() - age : untilActionHangs(pauses.get(i), age);
+            wait = left > 0 ? Math.min(wait, left) : wait;
         }
         return wait;
     }
 
-    private long limitOf(Pause pause) {
-        return switch (pause.scope) {
-            case TABLE -> BRIEF.toNanos();
-            case ENGINE -> graceNanos;
-            case NODE -> Long.MAX_VALUE;
-        };
+    private Stage stageOf(Pause pause, long now) {
+        long age = now - pause.beganAt;
+        if (pause.scope != Scope.ENGINE) {
+            return Stage.PAUSED;
+        }
+        if (age < BRIEF.toNanos()) {
+            return Stage.CLOSED;
+        }
+        return untilActionHangs(pause, age) > 0 ? Stage.OUTAGE : Stage.HUNG;
+    }
+
+    private long untilActionHangs(Pause pause, long age) {
+        long wait = Long.MAX_VALUE;
+        for (long ageAtBegin : pause.actions) {
+            wait = Math.min(wait, actionLimit.toNanos() - (age - ageAtBegin));
+        }
+        return wait;
+    }
+
+    /** Counts the time of a closed engine, and forgets the pauses that are over. Returns the present time. */
+    private long update() {
+        long now = nanoTime.getAsLong();
+        if (!pauses.isEmpty()) {
+            if (pauses.stream().anyMatch(pause -> pause.scope == Scope.ENGINE)) {
+                closedNanos += now - updatedAt;
+            }
+            pauses.removeIf(
+                    pause -> pause.ended || (pause.scope == Scope.TABLE && now - pause.beganAt >= BRIEF.toNanos()));
+        }
+        updatedAt = now;
+        return now;
     }
 
     private void changed() {
         synchronized (this) {
+            update();
             notifyAll();
         }
         onChange.run();

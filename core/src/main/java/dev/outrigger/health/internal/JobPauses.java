@@ -49,7 +49,7 @@ public final class JobPauses {
 
         final Job job;
 
-        /** Elapsed time. */
+        /** The {@linkplain JobPauses#now time} of the beginning. */
         volatile long beganAt;
 
         private Pause(Job job, long beganAt) {
@@ -106,12 +106,17 @@ public final class JobPauses {
     }
 
     /** Sets the clock of a monitor. Jobs may run before there is one, and their pauses count from now. */
-    synchronized void useClock(LongSupplier elapsedNanos) {
-        clock = elapsedNanos;
+    synchronized void useClock(LongSupplier nanos) {
+        clock = nanos;
         for (Pause pause : open) {
             pause.beganAt = clock.getAsLong();
         }
         newestEnded = null;
+    }
+
+    /** Returns the time by which pauses excuse a check. It stands still while the engine is closed and not called. */
+    synchronized long now() {
+        return clock.getAsLong();
     }
 
     /** Returns the pause that began last among those that have not ended. */

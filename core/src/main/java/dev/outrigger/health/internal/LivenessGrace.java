@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Only a check that passes returns to the start. So no further pause moves the deadline, and none revives a dead check. The deadline is
- * the limit after the beginning of the pause in which the check has started to fail.
+ * the limit after the beginning of the pause in which the check has started to fail. The time in which the engine is closed and not called
+ * does not count.
  *
  * <p>Guarded by the lock of the monitor.
  */
@@ -41,7 +42,7 @@ final class LivenessGrace {
 
     private boolean wasFailing;
 
-    /** Elapsed time. */
+    /** A time of {@link JobPauses#now}. */
     private long deadline;
 
     private Optional<JobPauses.Job> excusedBy = Optional.empty();
@@ -79,8 +80,9 @@ final class LivenessGrace {
         }
     }
 
-    /** Applies the status of the check at an elapsed time. Returns whether {@link #excusedBy} has changed. */
-    boolean update(boolean failing, long now) {
+    /** Applies the status of the check. Returns whether {@link #excusedBy} has changed. */
+    boolean update(boolean failing) {
+        long now = pauses.now();
         Optional<JobPauses.Job> before = excusedBy;
         boolean dead = wasFailing && before.isEmpty();
         Pause pause = failing && !dead ? coveringPause(now) : null;
@@ -93,16 +95,16 @@ final class LivenessGrace {
     }
 
     /** Returns when the next call is due. That is earlier if the calls after the pause would not fit before the deadline. */
-    long nextCallAt(long dueAt, long now) {
-        if (excusedBy.isEmpty() || isRecent(pauses.newestOpen(), now)) {
+    long nextCallAt(long dueAt, long elapsed) {
+        if (excusedBy.isEmpty() || isRecent(pauses.newestOpen(), pauses.now())) {
             return dueAt;
         }
-        return now + Math.min(dueAt - now, (deadline - now) / (options.rise() + 1L));
+        return elapsed + Math.min(dueAt - elapsed, (deadline - pauses.now()) / (options.rise() + 1L));
     }
 
     /** Returns the nanoseconds after which {@link #update} must be called again. */
-    long untilNextUpdate(long now) {
-        return excusedBy.isPresent() ? Math.min(POLL_INTERVAL, deadline - now) : Long.MAX_VALUE;
+    long untilNextUpdate() {
+        return excusedBy.isPresent() ? Math.min(POLL_INTERVAL, deadline - pauses.now()) : Long.MAX_VALUE;
     }
 
     /** Returns the newest pause that covers the check. */

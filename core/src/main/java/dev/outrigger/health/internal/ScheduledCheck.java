@@ -50,8 +50,11 @@ final class ScheduledCheck implements CallSchedule {
     private HostCalls hostCalls = HostCalls.NEVER_PAUSED;
     private Optional<CallPause> pause = Optional.empty();
 
-    /** Whether no call has passed since an outage. The grace runs from that outage, although the check could not fail in it. */
-    private boolean unconfirmed;
+    /** Whether the engine was closed during the running call, whose result then says nothing about the engine. */
+    private boolean disturbed;
+
+    /** The failure of a liveness check that is not called, since a close or open action hangs. It hides {@link #last}. */
+    private @Nullable CheckOutcome hungAction;
 
     private @Nullable TimedCall<HealthResult> call;
     private long calls;
@@ -127,24 +130,38 @@ final class ScheduledCheck implements CallSchedule {
      * Applies the present pause. Call it before {@link #advance}.
      *
      * @param pausedNanos how long calls were paused since the last tick. That time does not make a result stale
-     * @param overrun whether the grace has just ended although the engine is still closed. A pass from before the pause no longer counts
-     *     then, and one failure is enough, since the check had no chance to fail earlier
      */
-    void follow(Optional<CallPause> present, long pausedNanos, boolean overrun) {
-        if (hostCalls.mayPause()) {
-            pause = present;
-            lastActiveNanos += pausedNanos;
-            if (pause.isPresent() && pause.get().isOutage()) {
-                unconfirmed = true;
-                makeDue();
-            }
-            if (overrun && counter.state() != RiseFallCounter.State.FAILING) {
-                counter.doubt();
-                last = overdue ? last : null;
-                unconfirmed = true;
-                makeDue();
-            }
+    void follow(Optional<CallPause> present, long pausedNanos) {
+        if (!hostCalls.mayPause()) {
+            return;
         }
+        boolean wasClosed = isEngineClosed();
+        pause = present;
+        lastActiveNanos += pausedNanos;
+        if (call != null && (wasClosed || isEngineClosed())) { // It may wait for the engine, so its time starts again.
+            disturbed = true;
+            failAt = clock.activeNanos() + timeoutNanos();
+        }
+        if (pause.filter(CallPause::isOutage).isPresent()) {
+            makeDue();
+        }
+        if (grace == null || pause.filter(CallPause::hangs).isEmpty()) {
+            hungAction = null;
+        } else if (hungAction == null) {
+            hungAction = ofHungAction();
+        }
+    }
+
+    private boolean isEngineClosed() {
+        return pause.isPresent() && pause.get().isEngineClosed();
+    }
+
+    private CheckOutcome ofHungAction() {
+        HealthResult result = HealthResult.unhealthy(
+                        "The engine is closed, and the application's close or open action has not returned within "
+                                + Preconditions.formatDuration(hostCalls.actionLimit()) + ".")
+                .withAction(VerdictExplanation.HUNG_ACTION_REMEDY);
+        return new CheckOutcome(result, Optional.of(FailureCode.TIMEOUT), clock.instant(), hostCalls.actionLimit());
     }
 
     /** Processes all events up to the given active time. Returns whether the report of this check has changed. */
@@ -159,9 +176,8 @@ final class ScheduledCheck implements CallSchedule {
             changed = true;
         }
         if (grace != null) {
-            long elapsed = clock.elapsedNanos();
-            changed |= grace.update(status.isFailing() || unconfirmed, elapsed);
-            dueAt = grace.nextCallAt(dueAt, elapsed);
+            changed |= grace.update(counter.state() == RiseFallCounter.State.FAILING);
+            dueAt = grace.nextCallAt(dueAt, clock.elapsedNanos());
         }
         return changed;
     }
@@ -174,6 +190,7 @@ final class ScheduledCheck implements CallSchedule {
         TimedCall<HealthResult> started =
                 new TimedCall<>(() -> hostCalls.call(exceptions.around(check::check)), clock, onEnd);
         call = started;
+        disturbed = false;
         calls++;
         countedUntil = started.startElapsedNanos();
         dueAt = countedUntil + options.interval().toNanos();
@@ -194,7 +211,7 @@ final class ScheduledCheck implements CallSchedule {
 
     /** Returns the nanoseconds after which {@link #advance} must be called to update the liveness grace period. */
     long untilGraceChanges() {
-        return grace == null ? Long.MAX_VALUE : grace.untilNextUpdate(clock.elapsedNanos());
+        return grace == null || isEngineClosed() ? Long.MAX_VALUE : grace.untilNextUpdate();
     }
 
     /** Passes a listener to the check, if that reports its changes. */
@@ -253,7 +270,7 @@ final class ScheduledCheck implements CallSchedule {
                 name,
                 options,
                 status,
-                Optional.ofNullable(last),
+                Optional.ofNullable(hungAction == null ? last : hungAction),
                 Optional.ofNullable(lastSuccessAt),
                 age,
                 stack,
@@ -262,7 +279,7 @@ final class ScheduledCheck implements CallSchedule {
     }
 
     private Optional<JobPauses.Job> excusedBy() {
-        if (grace == null) {
+        if (grace == null || hungAction != null) {
             return Optional.empty();
         }
         return status.isFailing() ? grace.excusedBy() : pause.flatMap(CallPause::outageBy);
@@ -275,7 +292,7 @@ final class ScheduledCheck implements CallSchedule {
         }
         TimedCall<HealthResult> ended = requireNonNull(call);
         call = null;
-        if (ended.wasPaused() && !overdue) {
+        if ((ended.wasPaused() || disturbed) && !overdue) {
             if (hostCalls.mayPause()) { // Otherwise a check of the library has found a provider paused.
                 calls--;
                 makeDue();
@@ -357,7 +374,6 @@ final class ScheduledCheck implements CallSchedule {
         if (outcome.isPassing()) {
             lastPassingStatus = outcome.result().status();
             lastSuccessAt = outcome.time();
-            unconfirmed = false;
         }
         counter.add(outcome.isPassing());
         if (grace != null) {
@@ -378,6 +394,9 @@ final class ScheduledCheck implements CallSchedule {
     }
 
     private CheckStatus currentStatus() {
+        if (hungAction != null) {
+            return CheckStatus.HUNG;
+        }
         return switch (counter.state()) {
             case UNKNOWN -> CheckStatus.UNKNOWN;
             case PASSING -> lastPassingStatus == HealthStatus.DEGRADED ? CheckStatus.DEGRADED : CheckStatus.HEALTHY;
@@ -424,13 +443,6 @@ final class ScheduledCheck implements CallSchedule {
                 // Limits the count, so that it never overflows.
                 consecutive = Math.max(rise, fall);
             }
-        }
-
-        /** Forgets the passes, and lets the next failure decide. */
-        void doubt() {
-            state = State.UNKNOWN;
-            lastPassed = false;
-            consecutive = fall - 1;
         }
 
         /** Fails at once, regardless of {@code fall}, since there is no result to count. */

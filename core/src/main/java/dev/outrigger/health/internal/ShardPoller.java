@@ -108,9 +108,9 @@ final class ShardPoller implements CallSchedule {
     }
 
     /** Applies the present pause, as {@link ScheduledCheck#follow} does. */
-    void follow(Optional<CallPause> present, long pausedNanos, boolean overrun) {
+    void follow(Optional<CallPause> present, long pausedNanos) {
         paused = present.isPresent();
-        excusedNanos = overrun ? 0 : excusedNanos + pausedNanos;
+        excusedNanos += pausedNanos;
     }
 
     /** Processes all events up to the given active time. Returns whether the report of the shards has changed. */

@@ -22,6 +22,10 @@ public record VerdictExplanation(String message, Optional<String> action, Option
     static final String QUICK_SHARD = "quick_shard";
     static final String MEMBER_NOT_UP = "member_not_up";
 
+    static final String HUNG_ACTION_REMEDY =
+            "Take a thread dump to see what the action waits for, then restart the node."
+                    + " If the action only needs more time, raise liveness-grace.";
+
     private static final String GATE = "gate:";
     private static final String SHARDS = "shards";
 
@@ -36,6 +40,12 @@ public record VerdictExplanation(String message, Optional<String> action, Option
                         report.outageBy().stream())
                 .filter(job -> reason.equals(job.reasonCode()))
                 .findFirst();
+        if (pausing.isPresent() && report.pause().filter(CallPause::hangs).isPresent()) {
+            return new VerdictExplanation(
+                    pausing.get().label() + " has closed the engine, and a close or open action hangs",
+                    Optional.of(HUNG_ACTION_REMEDY),
+                    Optional.empty());
+        }
         if (pausing.isPresent()) {
             return new VerdictExplanation(pausing.get().label() + " has blocked the engine", BuiltInProblem.PAUSE);
         }

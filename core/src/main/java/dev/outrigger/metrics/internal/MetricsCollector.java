@@ -1,6 +1,7 @@
 package dev.outrigger.metrics.internal;
 
 import dev.outrigger.health.internal.HostCalls;
+import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.internal.MetricsSnapshot.SourceFamily;
 import dev.outrigger.metrics.internal.ScrapeErrors.Failure;
@@ -14,7 +15,9 @@ import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.Family;
 import dev.outrigger.metrics.internal.model.FamilyMetadata;
 import dev.outrigger.metrics.internal.model.FamilyResult;
+import dev.outrigger.metrics.internal.model.FixedLabels;
 import dev.outrigger.metrics.internal.model.NameFilter;
+import dev.outrigger.metrics.internal.model.RecordedSamples;
 import dev.outrigger.metrics.internal.model.SampleLossException;
 import dev.outrigger.metrics.internal.model.UnservableException;
 import dev.outrigger.metrics.internal.repair.FamilyMerger;
@@ -24,6 +27,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,6 +52,7 @@ public final class MetricsCollector {
 
     private final ScrapeErrors errors;
     private final Family errorFamily;
+    private final String ageName;
 
     private MetricsCollector(String prefix, List<? extends MetricsSource> sources) {
         Map<String, Integer> used = new HashMap<>();
@@ -59,13 +64,14 @@ public final class MetricsCollector {
             HostSource host =
                     source instanceof HostSource marked ? marked : new HostSource(source, HostCalls.NEVER_PAUSED);
             if (host.admission().mayPause()) {
-                lastFamilies.put(calls.size(), new LastFamilies());
+                lastFamilies.put(calls.size(), new LastFamilies(host.admission()::nanoTime));
             }
             SourceCalls<?> divided = ((NamedSource) MetricsSource.named(name, host.source())).calls();
             calls.add(new CollectionRun.Source(divided, host.admission()));
         }
         this.errors = new ScrapeErrors(sourceNames);
         this.errorFamily = errors.family(prefix + "_scrape_errors_total");
+        this.ageName = prefix + "_source_age_seconds";
     }
 
     /**
@@ -98,16 +104,28 @@ public final class MetricsCollector {
     private MetricsSnapshot snapshot(List<Outcome> outcomes) {
         SnapshotBuilder snapshot = new SnapshotBuilder();
         snapshot.add("", errorFamily);
+        Map<String, Double> ages = new LinkedHashMap<>();
         IntStream.range(0, outcomes.size())
                 .boxed()
                 .sorted(Comparator.comparing(i -> calls.get(i).calls().yieldsNames()))
-                .forEachOrdered(i -> snapshot.addAll(sourceNames.get(i), served(i, outcomes.get(i))));
+                .forEachOrdered(i -> snapshot.addAll(sourceNames.get(i), served(i, outcomes.get(i), ages)));
+        if (!ages.isEmpty()) {
+            snapshot.add("", ageFamily(ages));
+        }
         return new MetricsSnapshot(snapshot.families, snapshot.names, errors);
     }
 
-    private Outcome served(int source, Outcome outcome) {
+    /** @param ages gets the age of the values, if they are not current */
+    private Outcome served(int source, Outcome outcome, Map<String, Double> ages) {
         LastFamilies last = lastFamilies.get(source);
-        return last == null ? outcome : last.keepOrRepeat(outcome);
+        return last == null ? outcome : last.keepOrRepeat(outcome, age -> ages.put(sourceNames.get(source), age));
+    }
+
+    private Family ageFamily(Map<String, Double> ages) {
+        String help = "Age of the values of a source that is not called during a pause; +Inf if it has none.";
+        RecordedSamples samples = new RecordedSamples(MetricType.GAUGE, ages.size());
+        ages.forEach((source, age) -> samples.add(FixedLabels.of(List.of("source"), List.of(source)), age));
+        return new Family(FamilyMetadata.of(ageName, MetricType.GAUGE, help, ""), samples, false);
     }
 
     private final class SnapshotBuilder {

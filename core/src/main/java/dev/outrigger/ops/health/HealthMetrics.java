@@ -4,6 +4,7 @@ import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.CheckStatus;
 import dev.outrigger.health.internal.GateReport;
 import dev.outrigger.health.internal.HealthReport;
+import dev.outrigger.health.internal.HostCalls;
 import dev.outrigger.health.internal.ShardRecovery;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
@@ -12,6 +13,7 @@ import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.metrics.SampleCursor;
 import dev.outrigger.shard.ShardCounts;
 import dev.outrigger.shard.ShardStatus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -33,9 +35,11 @@ public final class HealthMetrics {
 
     private final String prefix;
     private final BooleanSupplier leaveHasFailed;
+    private final HostCalls calls;
 
-    private HealthMetrics(String prefix, BooleanSupplier leaveHasFailed) {
+    private HealthMetrics(String prefix, BooleanSupplier leaveHasFailed, HostCalls calls) {
         this.prefix = prefix;
+        this.calls = calls;
         this.leaveHasFailed = leaveHasFailed;
     }
 
@@ -45,9 +49,11 @@ public final class HealthMetrics {
      * @param prefix the start of the metric names, such as {@code outrigger}
      * @param latest returns the report that the probes show; called once per scrape
      * @param leaveHasFailed returns whether the node could not leave its cluster
+     * @param calls tells how long the host has not been asked
      */
-    public static MetricsSource of(String prefix, Supplier<HealthReport> latest, BooleanSupplier leaveHasFailed) {
-        HealthMetrics metrics = new HealthMetrics(prefix, leaveHasFailed);
+    public static MetricsSource of(
+            String prefix, Supplier<HealthReport> latest, BooleanSupplier leaveHasFailed, HostCalls calls) {
+        HealthMetrics metrics = new HealthMetrics(prefix, leaveHasFailed, calls);
         return MetricsSource.named("health", () -> metrics.families(latest.get()));
     }
 
@@ -55,6 +61,13 @@ public final class HealthMetrics {
         List<MetricFamily> families = new ArrayList<>(ofEveryNode(report));
         if (report.shards().named()) {
             families.addAll(ofRecovery(report));
+        }
+        Duration pause = calls.pauseAge();
+        if (calls.isPaused()) {
+            families.add(MetricFamily.gauge(
+                    prefix + "_pause_seconds",
+                    "How long the host has not been called. Its checks, shards and members show their values from before.",
+                    () -> pause.toNanos() / NANOS_PER_SECOND));
         }
         return families;
     }

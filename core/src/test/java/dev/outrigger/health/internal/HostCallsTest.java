@@ -5,6 +5,7 @@ import static dev.outrigger.health.CheckOptions.readiness;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
@@ -15,8 +16,10 @@ import dev.outrigger.shard.ShardStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the monitor does while the calls of the host are paused. The grace lasts a minute. */
@@ -112,47 +115,119 @@ class HostCallsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 3})
-    void whenTheGraceEndsTheCallsDecideAndALaterJobDoesNotExtendIt(int fall) {
-        start(builder(liveness().fall(fall)));
+    @ValueSource(ints = {0, 9, 60})
+    void aClosedEngineIsNeitherCalledNorReadyNorDeadHoweverShortTheGraceIs(int graceSeconds) {
+        start(builder(liveness()).livenessGrace(ofSeconds(graceSeconds)));
+        HostCalls.Pause pause = closeEngine(BACKUP);
+        run(5);
+        published.clear();
+        for (int tries = 0; tries < 3; tries++) {
+            Runnable end = pause.beginAction();
+            run(299);
+            end.run();
+        }
+
+        assertThat(List.of(engine.calls(), shards.visits())).containsOnly(1);
+        assertThat(published).isNotEmpty().allMatch(report -> report.isLive() && !report.takesTraffic());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 300, 5m", "60, 300, 5m", "600, 600, 10m"})
+    void anActionThatHangsFailsLivenessWithoutACall(int graceSeconds, int limitSeconds, String limit) {
+        start(builder(liveness().fall(3)).livenessGrace(ofSeconds(graceSeconds)));
+        HostCalls.Pause pause = closeEngine(BACKUP);
+        run(20);
+        Runnable end = pause.beginAction();
+        run(limitSeconds - 1);
+        assertThat(published).allMatch(HealthReport::isLive);
+
+        run(1);
+        assertThat(monitor.report().isLive()).isFalse();
+        assertThat(VerdictExplanation.notHealthy(monitor.report(), false))
+                .isEqualTo(
+                        "check:engine: The engine is closed, and the application's close or open action has not returned within "
+                                + limit + ".");
+        assertThat(VerdictExplanation.of(monitor.report(), "pause:b1").action())
+                .contains(VerdictExplanation.HUNG_ACTION_REMEDY);
+        assertThat(engine.calls()).isOne();
+
+        end.run();
+        pause.end();
+        monitor.runDueChecks();
+        assertThat(monitor.report().isReady()).isTrue();
+    }
+
+    @Test
+    void withoutALivenessCheckOfTheHostAnActionMayHangForEver() {
+        start(builder(readiness()).libraryCheck("own-liveness", liveness(), own));
+        closeEngine(BACKUP).beginAction();
+        run(400);
+
+        assertThat(published).allMatch(HealthReport::isLive);
+        assertThat(monitor.report().reasons()).containsExactly("pause:b1");
+    }
+
+    @Test
+    void aSleepingMonitorWakesUpWhenAnActionHasRunForTooLong() {
+        start(HealthMonitor.builder().check("engine", liveness(), engine).livenessGrace(Duration.ZERO));
+        closeEngine(BACKUP).beginAction();
+
+        assertThat(monitor.countWakeUps(ofMinutes(5))).isLessThan(15);
+        assertThat(monitor.report().isLive()).isFalse();
+        assertThat(monitor.countWakeUps(ofMinutes(10))).isLessThan(15);
+    }
+
+    @Test
+    void aCheckThatWasDeadBeforeThePauseStaysDead() {
+        start(builder(liveness()));
+        engine.setResult(HealthResult.unhealthy("broken"));
+        run(5);
+        published.clear();
         closeEngine(BACKUP);
-        engine.setResult(HealthResult.unhealthy("closed"));
-        run(50);
-        pauses.begin(new Job("backup job", "b2"));
-        run(9);
+        run(10);
+
+        assertThat(published).isNotEmpty().noneMatch(HealthReport::isLive);
+    }
+
+    @Test
+    void theGraceOfAnExcusedCheckStandsStillWhileTheEngineIsClosed() {
+        start(builder(liveness()));
+        pauses.begin(BACKUP);
+        engine.setResult(HealthResult.unhealthy("waits for the write lock"));
+        run(20);
+        HostCalls.Pause pause = pauses.pauseCalls(BACKUP, Scope.ENGINE);
+        run(200);
+        pause.end();
+        run(39);
         assertThat(published).allMatch(HealthReport::isLive);
 
         run(1);
         assertThat(monitor.report().isLive()).isFalse();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void whenTheGraceEndsTheNodeStaysUnreadyUntilTheHostHasAnswered(boolean hasCheck) {
-        HealthMonitorBuilder builder = HealthMonitor.builder().livenessGrace(ofMinutes(1));
-        start(hasCheck ? builder.check("engine", liveness().fall(3), engine) : builder.shards(shards));
-        closeEngine(BACKUP);
-        run(59);
-        published.clear();
-
-        monitor.advance(ofSeconds(3)); // The calls do not run, as if they waited for the open action.
-        assertThat(published).isNotEmpty().noneMatch(HealthReport::takesTraffic);
-        assertThat(monitor.report().isLive()).isEqualTo(!hasCheck);
-
-        run(6);
-        assertThat(monitor.report().isReady()).isTrue();
-    }
-
     @Test
-    void withoutAGraceTheFirstFiveSecondsAreStillPaused() {
-        start(builder(liveness().interval(ofSeconds(1))).livenessGrace(Duration.ZERO));
-        closeEngine(BACKUP);
-        engine.setResult(HealthResult.unhealthy("closed"));
-        run(4);
-        assertThat(engine.calls()).isOne();
+    void aCallThatRunsWhenTheEngineClosesNeitherTimesOutNorCounts() throws InterruptedException {
+        Semaphore mayReturn = new Semaphore(1);
+        start(HealthMonitor.builder().livenessGrace(Duration.ZERO).check("engine", liveness(), () -> {
+            mayReturn.acquire();
+            return engine.check();
+        }));
+        monitor.advance(ofSeconds(5));
+        Thread caller = new Thread(monitor.executor::runAll);
+        caller.start();
+        await().until(mayReturn::hasQueuedThreads);
+        HostCalls.Pause pause = closeEngine(BACKUP);
+        monitor.advance(ofSeconds(60));
 
-        run(1);
-        assertThat(monitor.report().isLive()).isFalse();
+        engine.setResult(HealthResult.unhealthy("closed"));
+        mayReturn.release(2);
+        caller.join();
+        pause.end();
+        engine.setResult(HealthResult.healthy());
+        monitor.runDueChecks();
+
+        assertThat(published).allMatch(HealthReport::isLive);
+        assertThat(monitor.report().isReady()).isTrue();
     }
 
     @Test

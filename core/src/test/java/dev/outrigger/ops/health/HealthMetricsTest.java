@@ -10,6 +10,7 @@ import dev.outrigger.health.internal.CheckStatus;
 import dev.outrigger.health.internal.CheckTotals;
 import dev.outrigger.health.internal.GateReport;
 import dev.outrigger.health.internal.HealthReport;
+import dev.outrigger.health.internal.HostCalls;
 import dev.outrigger.health.internal.MonitorState;
 import dev.outrigger.health.internal.ShardRecovery;
 import dev.outrigger.health.internal.ShardReport;
@@ -66,7 +67,8 @@ class HealthMetricsTest {
 
     private final RequestMetrics requests = new RequestMetrics("outrigger", List.of("GET"));
     private final MetricsCollector collector = MetricsCollector.of(
-            "outrigger", List.of(requests, HealthMetrics.of("outrigger", () -> REPORT, () -> false)));
+            "outrigger",
+            List.of(requests, HealthMetrics.of("outrigger", () -> REPORT, () -> false, HostCalls.NEVER_PAUSED)));
 
     @Test
     void theLatestReportIsShown() {

@@ -55,6 +55,9 @@ public final class OpenFiles {
     /** The same descriptors by path. Sorted, so that each of many tables finds its own at once. */
     private final NavigableMap<String, List<Path>> byPath = new TreeMap<>();
 
+    /** The files that have a descriptor of any kind. */
+    private final List<Path> opened = new ArrayList<>();
+
     private int descriptorCount;
     private boolean hasAny;
 
@@ -189,6 +192,15 @@ public final class OpenFiles {
         return isKnown;
     }
 
+    /** Returns what had a descriptor, even one that only reads, relative to the directory that was read. Leaves out directories. */
+    public List<String> names(Path directory) {
+        return opened.stream()
+                .filter(path -> !Files.isDirectory(path, NOFOLLOW_LINKS))
+                .map(path ->
+                        DELETED.matcher(directory.relativize(path).toString()).replaceFirst(""))
+                .toList();
+    }
+
     /** Returns how many descriptors of any kind the process has. */
     public int descriptorCount() {
         return descriptorCount;
@@ -256,7 +268,10 @@ public final class OpenFiles {
                 try {
                     // The path comes first: to ask a file on a hung mount for its identity would block.
                     Path path = Files.readSymbolicLink(descriptor);
-                    hasAny |= path.startsWith(directory);
+                    if (path.startsWith(directory)) {
+                        hasAny = true;
+                        opened.add(path);
+                    }
                     Use use = path.startsWith(directory) ? useOf(descriptor) : Use.NONE;
                     if (!use.equals(Use.NONE)) {
                         byPath.computeIfAbsent(path.toString(), first -> new ArrayList<>())

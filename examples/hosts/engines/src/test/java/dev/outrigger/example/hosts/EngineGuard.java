@@ -29,11 +29,12 @@ final class EngineGuard<E extends AutoCloseable> {
     void replace(Callable<E> next) throws Exception {
         lock.writeLock().lock();
         try {
-            if (engine != null) {
-                synchronized (engine) { // The recipe for RocksDB holds this lock during a checkpoint.
-                    engine.close();
+            E old = engine;
+            engine = null; // First, because close() can stop the engine and then throw.
+            if (old != null) {
+                synchronized (old) { // The recipe for RocksDB holds this lock during a checkpoint.
+                    old.close();
                 }
-                engine = null;
             }
             engine = next.call();
         } finally {

@@ -126,7 +126,7 @@ final class JobAtAStopTest {
         assertThat(engine.string("paused_by")).isEqualTo("backup job " + job);
         assertThat(admin.json("/api/v1/status").string("message"))
                 .isEqualTo("The engine is closed; the host's checks, shards and metrics show their last values,"
-                        + " since backup job " + job + " has closed a table");
+                        + " since backup job " + job + " has closed the engine");
 
         mayClose.countDown();
         await().until(() -> admin.get("/health/quick").statusCode() == 200);
