@@ -11,12 +11,12 @@ public interface WatchedResource {
     String name();
 
     /**
-     * Reads the files, and creates the object again if they have changed. May block. If the files are unusable, the last valid
-     * object stays in use, {@link #isStale()} returns true, and the error is logged once.
+     * Reads the files, and creates the object again if they have changed. May block. If the files are unusable,
+     * {@link #isStale()} returns true, and the error is logged once.
      */
     void refresh();
 
-    /** Returns whether the files are unusable, so that an older object is in use. */
+    /** Returns whether the files are unusable, as a whole or in part. */
     boolean isStale();
 
     /** Returns how many times the files became unusable since the process started. */

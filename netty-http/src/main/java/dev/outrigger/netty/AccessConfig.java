@@ -71,7 +71,8 @@ final class AccessConfig {
      * Checks the settings against the routes.
      *
      * @param listeners all listeners, beginning with the one for the main address
-     * @throws IllegalArgumentException if no route has an anonymous path, or if other machines could write without authentication
+     * @throws IllegalArgumentException if no route has an anonymous path, if other machines could write without authentication, or if a
+     *     further listener would spare them the certificate that the main address requires
      */
     void validate(RouteTable table, List<Listener> listeners) {
         if (protectProbes && authenticator.isEmpty()) {
@@ -91,15 +92,30 @@ final class AccessConfig {
                 throw new InvalidValueException("anonymous: " + path, "the path of a route");
             }
         }
+        if (authenticator.isEmpty() && listeners.get(0).isCertificateRequired()) {
+            requireCertificates(listeners);
+        }
         if (writable && authenticator.isEmpty()) {
             requireLocal(listeners);
+        }
+    }
+
+    private static void requireCertificates(List<Listener> listeners) {
+        for (Listener listener : listeners) {
+            if (listener.isExposed() && !listener.isCertificateRequired()) {
+                throw new IllegalArgumentException("The sidecar does not listen on " + listener.address()
+                        + ", since other machines would need no client certificate there, although the main address"
+                        + " requires one. Make the listener probesOnly(), give it tls(...) with"
+                        + " requireClientCertificate(), or set token-file or auth(...).");
+            }
         }
     }
 
     private void requireLocal(List<Listener> listeners) {
         Listener main = listeners.get(0);
         for (Listener listener : listeners) {
-            boolean exempt = listener == main ? insecureWrites : listener.isProbesOnly();
+            boolean exempt = listener.isProbesOnly()
+                    || (insecureWrites && (listener == main || listener.isCertificateRequired()));
             if (!exempt && !listener.address().isLocal()) {
                 throw new IllegalArgumentException("The sidecar does not listen on " + listener.address()
                         + ", since other machines could call its routes that write without authentication."
@@ -153,13 +169,15 @@ final class AccessConfig {
     }
 
     /** Returns the files of the authenticator and of TLS, which are read again when they change. */
-    List<WatchedResource> watchedFiles(List<TlsHandlerFactory> tlsSources) {
+    List<WatchedResource> watchedFiles(List<OpenListener> listeners) {
         List<WatchedResource> files = new ArrayList<>();
         if (authenticator.isPresent()) {
             files.addAll(authenticator.get().watched());
         }
-        for (TlsHandlerFactory source : tlsSources) {
-            files.addAll(source.watchedFiles());
+        for (OpenListener listener : listeners) {
+            if (listener.tls().isPresent()) {
+                files.addAll(listener.tls().get().watchedFiles());
+            }
         }
         return files;
     }

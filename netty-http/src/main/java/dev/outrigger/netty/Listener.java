@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A further address on which a sidecar listens. The settings of the main address, such as TLS, do not apply to a
+ * A further address on which a sidecar listens. The TLS settings of the main address do not apply to a
  * listener. For example, the main address can require a client certificate while a kubelet probes the node without one:
  *
  * <pre>{@code
@@ -22,7 +22,12 @@ import java.util.Set;
  *         .listener(Listener.on("0.0.0.0", 8081).probesOnly())
  * }</pre>
  *
- * <p>The authentication of the sidecar applies to all addresses. Immutable.
+ * <p>The authentication of the sidecar applies to all addresses. A listener that other machines can reach, and that serves more
+ * than probes, inherits the allowlist of the main address unless it has {@linkplain #allow its own}. If the main address requires
+ * client certificates, such a listener must require a certificate or a token too. Otherwise {@link OpsSidecarBuilder#start()} throws
+ * an {@link IllegalArgumentException}.
+ *
+ * <p>Immutable.
  */
 public final class Listener {
 
@@ -45,7 +50,7 @@ public final class Listener {
     }
 
     /**
-     * Returns a listener on an IP address. Until other settings are made, it offers all routes to all clients over
+     * Returns a listener on an IP address. Until other settings are made, it offers all routes over
      * plain HTTP.
      *
      * <p>If the sidecar has routes that write and no authentication, an address other than loopback needs
@@ -99,7 +104,8 @@ public final class Listener {
     /**
      * Allows only clients from these addresses. Each call adds to the allowlist.
      *
-     * <p>Default: all clients are allowed, whatever the main address allows.
+     * <p>Default: the allowlist of the main address. A listener on loopback or for {@linkplain #probesOnly() probes only} allows all
+     * clients.
      *
      * @param ranges addresses or ranges, written as for {@link OpsSidecarBuilder#allow}
      * @throws IllegalArgumentException if there is no range, if one is malformed, or if this is a Unix domain socket,
@@ -150,6 +156,22 @@ public final class Listener {
 
     boolean isProbesOnly() {
         return probesOnly;
+    }
+
+    /** Tells whether other machines can reach more than the probes here. */
+    boolean isExposed() {
+        return !probesOnly && !address.isLocal();
+    }
+
+    boolean isCertificateRequired() {
+        return tls.isPresent() && tls.get().isCertificateRequired();
+    }
+
+    /** Returns this listener with the allowlist of the main address, if it is exposed and has none of its own. */
+    Listener inheriting(List<IpRange> ofMainAddress) {
+        return isExposed() && allowed.isEmpty()
+                ? new Listener(address, probesOnly, ofMainAddress, tls, maxConnections)
+                : this;
     }
 
     Optional<Tls> tls() {

@@ -179,7 +179,8 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: the main address is the only one.
      *
-     * <p>{@link #tls} and {@link #allow} do not apply to the listener, but {@link #auth} does. {@link #start()} throws
+     * <p>{@link #auth} applies to the listener, and {@link #tls} does not. {@link Listener} says when it inherits
+     * {@link #allow}, and when it must require a certificate. {@link #start()} throws
      * an {@link IllegalArgumentException} if all listeners together {@linkplain Listener#maxConnections(int) reserve}
      * more than 128 connections.
      *
@@ -240,7 +241,8 @@ public final class OpsSidecarBuilder implements Registrar {
     }
 
     /**
-     * Allows only clients from these addresses at the main address. This holds for all routes, so the ranges must
+     * Allows only clients from these addresses at the main address, and at each {@link Listener} that inherits them.
+     * This holds for all routes, so the ranges must
      * include whatever probes the node. Other clients get a 403, or over TLS a closed connection. Each call adds to the
      * allowlist.
      *

@@ -3,6 +3,7 @@ package dev.outrigger.netty;
 import dev.outrigger.accesslog.ClientTable;
 import dev.outrigger.cluster.ClusterProvider;
 import dev.outrigger.file.WatchedResource;
+import dev.outrigger.file.internal.AccessFile;
 import dev.outrigger.file.internal.FileWatch;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.Lifecycle;
@@ -86,7 +87,7 @@ import java.util.stream.Stream;
 /** Creates the parts of a sidecar from its settings, connects them, and starts them in order. Used by one thread. */
 final class SidecarAssembly {
 
-    static final Duration FILE_INTERVAL = Duration.ofSeconds(5);
+    static final Duration FILE_INTERVAL = AccessFile.SETTLE_TIME;
 
     private final SidecarConfig config;
     private final LibraryNames names;
@@ -122,7 +123,7 @@ final class SidecarAssembly {
         for (OpenListener listener : listeners) {
             listener.tls().ifPresent(tlsSources::add);
         }
-        this.watchedFiles = config.access.watchedFiles(tlsSources);
+        this.watchedFiles = config.access.watchedFiles(listeners);
         this.cluster = new ClusterModule(config, monitor, workerPools.of(Lane.OPS), scheduler);
         this.requestMetrics = new RequestMetrics(
                 config.metricsPrefix,
@@ -134,6 +135,7 @@ final class SidecarAssembly {
         config.validate();
         config.checkBackupSettings();
         List<OpenListener> listeners = OpenListener.openAll(config);
+        config.checkAccessFiles(config.access.watchedFiles(listeners));
         OpsSidecar sidecar;
         ListenerStart start = ListenerStart.of(config.eventLoops);
         try {

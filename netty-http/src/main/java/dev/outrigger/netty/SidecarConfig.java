@@ -7,6 +7,8 @@ import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.cluster.internal.ClusterStateCheck;
 import dev.outrigger.cluster.internal.ConnectivityChecks;
 import dev.outrigger.cluster.internal.ProviderCallTracker;
+import dev.outrigger.file.WatchedResource;
+import dev.outrigger.file.internal.AccessFile;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.health.internal.HealthMonitor;
@@ -71,6 +73,7 @@ final class SidecarConfig {
     final List<Listener> listeners = new ArrayList<>();
     final List<Settings> operatorSettings = new ArrayList<>();
     Optional<CertificateCheck> certificateCheck = Optional.empty();
+    private Optional<AccessFilesCheck> accessFilesCheck = Optional.empty();
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 8080);
     String version = "unknown";
     String pathPrefix = "";
@@ -133,7 +136,9 @@ final class SidecarConfig {
         List<Listener> all = new ArrayList<>();
         all.add(new Listener(
                 new BindAddress.Tcp(address), false, access.allowed, access.tls, MAX_CONNECTIONS - reserved));
-        all.addAll(listeners);
+        for (Listener listener : listeners) {
+            all.add(listener.inheriting(access.allowed));
+        }
         return all;
     }
 
@@ -154,6 +159,23 @@ final class SidecarConfig {
             CertificateCheck check = new CertificateCheck();
             health.libraryCheck(CertificateCheck.NAME, CertificateCheck.OPTIONS, check);
             certificateCheck = Optional.of(check);
+        }
+    }
+
+    /** Adds a check for those of the files that grant access, if there are any. */
+    void checkAccessFiles(List<WatchedResource> watched) {
+        List<AccessFile<?>> files = new ArrayList<>();
+        for (WatchedResource resource : watched) {
+            if (resource instanceof AccessFile<?> file) {
+                files.add(file);
+            }
+        }
+        if (accessFilesCheck.isEmpty() && !files.isEmpty()) {
+            accessFilesCheck = Optional.of(new AccessFilesCheck());
+            health.libraryCheck(AccessFilesCheck.NAME, AccessFilesCheck.OPTIONS, accessFilesCheck.get());
+        }
+        if (accessFilesCheck.isPresent()) {
+            accessFilesCheck.get().observe(files);
         }
     }
 

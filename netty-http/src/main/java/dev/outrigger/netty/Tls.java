@@ -11,6 +11,7 @@ import java.security.KeyStore;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * The TLS settings of a sidecar: its certificate, and the authorities that it trusts for client certificates. TLS 1.2
@@ -18,8 +19,11 @@ import java.util.Optional;
  *
  * <p>{@link OpsSidecarBuilder#start()} reads the files, and throws a {@link dev.outrigger.file.UnusableFileException}
  * if one is missing, unreadable or malformed. After that they are checked every 5 s, and read again if their content
- * has changed. The new content applies to new connections. If a changed file cannot be used, the last valid content
- * remains in use, and a warning and a metric report it.
+ * has changed. A new certificate applies to new connections. If it cannot be used, the last valid one remains in use.
+ *
+ * <p>A change of the authorities counts once two reads in a row agree, and applies to open connections and resumed sessions
+ * too. If their file is then missing or has no authority, nobody is trusted. The check {@code outrigger-access-files}
+ * reports that, and any damaged certificate in the file.
  *
  * <p>If authorities for clients are set, the server asks every client for a certificate, but does not require one.
  * Probes stay anonymous, and a certificate that is not trusted is ignored.
@@ -189,6 +193,10 @@ public final class Tls {
      * @throws IllegalArgumentException if client certificates are required but no authority is trusted
      */
     TlsHandlerFactory open(InstantSource clock) {
-        return TlsHandlerFactory.read(identity, trust, certificateRequired, algorithms, clock);
+        return open(clock, System::nanoTime);
+    }
+
+    TlsHandlerFactory open(InstantSource clock, LongSupplier nanoTime) {
+        return TlsHandlerFactory.read(identity, trust, certificateRequired, algorithms, clock, nanoTime);
     }
 }

@@ -144,6 +144,63 @@ final class ListenerTest {
         }
     }
 
+    /** Returns the status line that a client at this address gets from the second listener. */
+    private static String statusFrom(String client, OpsSidecar sidecar) {
+        try (RawClient raw = RawClient.from(
+                client, new InetSocketAddress("127.0.0.1", second(sidecar).getPort()))) {
+            return get(raw, "/livez").lines().findFirst().orElseThrow();
+        }
+    }
+
+    @Test
+    void aListenerThatOtherMachinesCanReachInheritsTheAllowlist() {
+        try (OpsSidecar sidecar =
+                builder().listener(Listener.on("0.0.0.0", 0)).allow("127.0.0.1").start()) {
+            assertThat(statusFrom("127.0.0.1", sidecar)).isEqualTo(OK);
+            assertThat(statusFrom("127.0.0.2", sidecar)).isEqualTo("HTTP/1.1 403 Forbidden");
+        }
+    }
+
+    @Test
+    void aListenerOnLoopbackOrForProbesOrWithItsOwnAllowlistInheritsNone() {
+        Listener everywhere = Listener.on("0.0.0.0", 0);
+        for (Listener listener : List.of(anyPort(), everywhere.probesOnly(), everywhere.allow("127.0.0.2"))) {
+            try (OpsSidecar sidecar =
+                    builder().allow("127.0.0.1").listener(listener).start()) {
+                assertThat(statusFrom("127.0.0.2", sidecar)).isEqualTo(OK);
+            }
+        }
+    }
+
+    @Test
+    void aListenerMustNotSpareOtherMachinesTheRequiredCertificate() throws IOException {
+        Tls required = withMandatoryCertificates();
+        Tls serverOnly = Tls.pem(directory.resolve("tls.crt"), directory.resolve("tls.key"));
+        Listener everywhere = Listener.on("0.0.0.0", 0);
+        for (Listener listener : List.of(everywhere, everywhere.tls(serverOnly), everywhere.allow("10.0.0.0/8"))) {
+            assertThatThrownBy(builder().tls(required).insecureWrites().listener(listener)::start)
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageStartingWith("The sidecar does not listen on 0.0.0.0:0, since other machines would need"
+                            + " no client certificate there");
+        }
+    }
+
+    @Test
+    void besideRequiredCertificatesAListenerMayBeLocalOrForProbesOrRequireACertificateOrAToken() throws IOException {
+        Tls required = withMandatoryCertificates();
+        Listener everywhere = Listener.on("0.0.0.0", 0);
+        for (OpsSidecarBuilder builder : List.of(
+                builder().listener(anyPort()),
+                builder().listener(everywhere.probesOnly()),
+                builder().listener(everywhere.tls(required)).insecureWrites(),
+                builder().listener(everywhere).auth(BearerAuth.of("reader", "read-me", Permission.READ)))) {
+            builder.route(Route.writing(Method.POST, "/write").handledBy(r -> Response.text(200, "written")));
+            try (OpsSidecar sidecar = builder.tls(required).start()) {
+                assertThat(sidecar.addresses()).hasSize(2);
+            }
+        }
+    }
+
     @Test
     void eachListenerHasItsOwnTls() throws IOException {
         try (OpsSidecar sidecar =

@@ -38,6 +38,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -67,6 +68,7 @@ final class TlsTest {
     private Path chain;
     private Path key;
     private Path authorities;
+    private final AtomicLong nanos = new AtomicLong();
     private final AtomicReference<RecordingBodyStream> body = new AtomicReference<>(RecordingBodyStream.of("piece"));
 
     @BeforeEach
@@ -95,8 +97,15 @@ final class TlsTest {
         return Tls.pem(chain, key).trustClients(authorities);
     }
 
-    private static TlsHandlerFactory source(Tls settings) {
-        return settings.open(InstantSource.system());
+    private TlsHandlerFactory source(Tls settings) {
+        return settings.open(InstantSource.system(), nanos::get);
+    }
+
+    private void trustAnotherAuthority(TlsHandlerFactory source) throws IOException {
+        Files.writeString(authorities, CERTIFICATES.chain("other-ca"));
+        source.watchedFiles().forEach(WatchedResource::refresh);
+        nanos.addAndGet(Duration.ofSeconds(5).toNanos());
+        source.watchedFiles().forEach(WatchedResource::refresh);
     }
 
     private TestServer server(TlsHandlerFactory source, EventLoopTransport transport) {
@@ -403,8 +412,7 @@ final class TlsTest {
         try (TestServer server = server(source, EventLoopTransport.best());
                 RawClient open = connect(server, CERTIFICATES.clientWithCertificate("reader"))) {
             assertThat(open.send("GET /who" + NEXT).readUntil("reader")).startsWith("HTTP/1.1 200 ");
-            Files.writeString(authorities, CERTIFICATES.chain("other-ca"));
-            source.watchedFiles().forEach(WatchedResource::refresh);
+            trustAnotherAuthority(source);
             assertThat(open.send("GET /who" + LAST).readToEnd()).startsWith("HTTP/1.1 401 ");
             assertThat(answer(server, CERTIFICATES.clientWithCertificate("stranger"), "GET /who" + LAST))
                     .endsWith("reader");
@@ -417,8 +425,7 @@ final class TlsTest {
         try (TestServer server = server(source, EventLoopTransport.best());
                 RawClient open = connect(server, CERTIFICATES.clientWithCertificate("writer"))) {
             assertThat(open.send("POST /write" + NEXT).readUntil("written")).startsWith("HTTP/1.1 200 ");
-            Files.writeString(authorities, CERTIFICATES.chain("other-ca"));
-            source.watchedFiles().forEach(WatchedResource::refresh);
+            trustAnotherAuthority(source);
             assertThat(open.send("POST /write" + NEXT).readToEnd()).isEmpty();
         }
     }

@@ -14,7 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A value that is parsed from one or more files. Changes are detected by content, not by modification time, since Kubernetes
- * replaces a symbolic link, and a restored file can be older than the one it replaces.
+ * replaces a symbolic link, and a restored file can be older than the one it replaces. If the files become unusable, the last valid value
+ * stays in use, so a file that grants access must be an {@link AccessFile} instead.
  *
  * <p>Any thread may call {@link #current()}, which is one volatile read.
  *
@@ -167,18 +168,23 @@ public final class WatchedFiles<T> implements WatchedResource {
     private static List<byte[]> readAll(String what, List<Path> files) {
         List<byte[]> contents = new ArrayList<>();
         for (Path file : files) {
-            try (InputStream in = Files.newInputStream(file)) {
-                byte[] content = in.readNBytes(MAX_BYTES + 1);
-                if (content.length > MAX_BYTES) {
-                    throw new NamedFileException("Cannot read the " + what + " from " + file
-                            + ": the file is larger than 1 MiB. Check that it is the right file.");
-                }
-                contents.add(content);
-            } catch (IOException e) {
-                throw new NamedFileException(FileFailures.explain("Cannot read the " + what + " from " + file, e), e);
-            }
+            contents.add(read(what, file, MAX_BYTES));
         }
         return contents;
+    }
+
+    /** Reads a file. Throws a {@link NamedFileException}, whose cause is the error of the system if there is one. */
+    static byte[] read(String what, Path file, int maxBytes) {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] content = in.readNBytes(maxBytes + 1);
+            if (content.length > maxBytes) {
+                throw new NamedFileException("Cannot read the " + what + " from " + file + ": the file is larger than "
+                        + (maxBytes >> 20) + " MiB. Check that it is the right file.");
+            }
+            return content;
+        } catch (IOException e) {
+            throw new NamedFileException(FileFailures.explain("Cannot read the " + what + " from " + file, e), e);
+        }
     }
 
     private static byte[] digest(List<byte[]> contents) {
@@ -189,7 +195,7 @@ public final class WatchedFiles<T> implements WatchedResource {
         return all.digest();
     }
 
-    private static String describe(String what, List<Path> files, Exception e) {
+    static String describe(String what, List<Path> files, Exception e) {
         if (e instanceof NamedFileException) {
             return String.valueOf(e.getMessage());
         }

@@ -121,6 +121,12 @@ public enum BuiltInProblem {
             "the machine's clock and the `outrigger.files` log. `curl --insecure` still connects, but does not verify the server, so use it only on the node itself.",
             "Replace the certificate and key files. The sidecar loads them within 5 seconds, without a restart. If the certificate should be valid today, correct the machine's clock instead."),
 
+    ACCESS_FILES(
+            CheckReport.REASON_PREFIX + "outrigger-access-files",
+            "A file with tokens, a password or the authorities of clients is missing, empty or unreadable, or has a bad entry. The node keeps working, but may refuse clients.",
+            "the message of the check. If your own token has stopped working, the `outrigger.files` log has the same text.",
+            "Repair the file. The sidecar loads it within 10 seconds, without a restart."),
+
     SHARDS(
             "shards",
             "Too few shards are available on this node. By default, one available shard is enough.",

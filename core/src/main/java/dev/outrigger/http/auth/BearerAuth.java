@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.file.WatchedResource;
-import dev.outrigger.file.internal.WatchedFiles;
+import dev.outrigger.file.internal.AccessFile;
 import dev.outrigger.http.Authenticator;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Principal;
@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +41,9 @@ import org.jspecify.annotations.Nullable;
  *
  * or a single token. A single token may write, and is named after the file or variable. A space and {@code #} after the
  * three words begin a comment. A file is in UTF-8, or in UTF-16 with a byte order mark. The sidecar reads files again
- * every 5 s. If a file becomes empty, unreadable or malformed, the previous tokens stay valid, and there is a warning
- * and a metric, so that authentication is never disabled by accident.
+ * every 5 s, and a change counts once two reads in a row agree. A token that has left its file then stops working, also if the
+ * file is empty or missing. The good lines of a file count, and the check {@code outrigger-access-files} reports the others. If a
+ * file exists but cannot be read, its tokens stay valid.
  *
  * <p>A name in these lines has 1 to 64 letters, digits or {@code . _ : @ / -}. A file has at most 1 MiB.
  */
@@ -71,15 +73,20 @@ public final class BearerAuth implements Authenticator {
     /**
      * Returns an authenticator that accepts the tokens in a file, and reads them again when the file changes.
      *
-     * @throws UnusableFileException if the file is missing, unreadable, blank or malformed
+     * @throws UnusableFileException if the file is missing or unreadable, or has no good line
      */
     public static BearerAuth fromFile(Path file) {
+        return fromFile(file, System::nanoTime);
+    }
+
+    static BearerAuth fromFile(Path file, LongSupplier nanoTime) {
         String defaultName = String.valueOf(requireNonNull(file, "file").getFileName());
-        WatchedFiles<List<BearerToken>> content = WatchedFiles.read(
+        AccessFile.Format<List<BearerToken>> format = new AccessFile.Format<>(
                 "tokens",
                 "tokens",
-                List.of(file),
-                contents -> BearerToken.parse(defaultName, TypedText.decode(contents.get(0))));
+                List.of(),
+                (bytes, skipped) -> BearerToken.parse(defaultName, TypedText.decode(bytes), skipped));
+        AccessFile<List<BearerToken>> content = AccessFile.read(format, file, nanoTime);
         return new BearerAuth(List.of(content::current), List.of(content));
     }
 
@@ -99,7 +106,10 @@ public final class BearerAuth implements Authenticator {
                     + " is not set. Set it to the token that clients must send.");
         }
         try {
-            return fixed(BearerToken.parse(variable, text));
+            // A bad line is an error here, since only a restart can mend a variable.
+            return fixed(BearerToken.parse(variable, text, fault -> {
+                throw new UnusableFileException(fault);
+            }));
         } catch (UnusableFileException e) {
             throw new UnusableFileException(
                     "Cannot use the tokens in the environment variable " + variable + ". " + e.getMessage());

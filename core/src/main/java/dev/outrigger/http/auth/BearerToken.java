@@ -11,6 +11,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -51,24 +52,35 @@ record BearerToken(Principal principal, byte[] digest) {
     }
 
     /**
-     * Parses lines of {@code name permission token}, or a single token. Ignores empty lines and comments.
+     * Parses lines of {@code name permission token}, or a single token. Ignores empty lines and comments. No message contains any of
+     * the text.
      *
      * @param defaultName the name of a single token, which has the permission to write
-     * @throws UnusableFileException if there is no token, or a line is malformed; the message does not contain any of the text
+     * @param skipped takes the fault of each malformed line, if there are good ones too
+     * @throws UnusableFileException if there is no token
      */
-    static List<BearerToken> parse(String defaultName, CharSequence text) {
+    static List<BearerToken> parse(String defaultName, CharSequence text, Consumer<String> skipped) {
         List<String> lines = TypedText.lines(text).stream().map(String::strip).toList();
+        // Bad lines count too, so that a stray word beside them does not become a token that may write.
         long entries = lines.stream().filter(BearerToken::isEntry).count();
         List<BearerToken> tokens = new ArrayList<>();
+        List<String> faults = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
-            if (isEntry(lines.get(i))) {
-                tokens.add(parseLine(i + 1, lines.get(i), entries == 1, defaultName));
+            try {
+                if (isEntry(lines.get(i))) {
+                    tokens.add(parseLine(i + 1, lines.get(i), entries == 1, defaultName));
+                }
+            } catch (UnusableFileException e) {
+                faults.add(String.valueOf(e.getMessage()));
             }
         }
         if (tokens.isEmpty()) {
             throw new UnusableFileException(
-                    "There is no token. Write one token alone, or lines of the form 'NAME read|write TOKEN'.");
+                    faults.isEmpty()
+                            ? "There is no token. Write one token alone, or lines of the form 'NAME read|write TOKEN'."
+                            : faults.get(0));
         }
+        faults.forEach(skipped);
         return List.copyOf(tokens);
     }
 

@@ -34,7 +34,7 @@ public final class FileMetrics {
                         MetricFamily.ofEach(
                                 MetricType.GAUGE,
                                 prefix + "_files_stale",
-                                "1 if the files are unusable and their last valid content is in use, otherwise 0.",
+                                "1 if the files are unusable, as a whole or in part, otherwise 0.",
                                 () -> groups,
                                 Group::labels,
                                 group -> group.members.stream().anyMatch(WatchedResource::isStale) ? 1 : 0),

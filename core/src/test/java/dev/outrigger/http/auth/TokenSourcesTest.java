@@ -5,17 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.file.UnusableFileException;
-import dev.outrigger.file.WatchedResource;
 import dev.outrigger.http.Authenticator;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Principal;
 import dev.outrigger.ops.FakeRequest;
-import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.text.SavedAs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,10 +40,6 @@ final class TokenSourcesTest {
 
     private static Optional<Principal> caller(Authenticator auth, String token) {
         return auth.authenticate(FakeRequest.get("/").anonymous().header("Authorization", "Bearer " + token));
-    }
-
-    private static void refresh(Authenticator auth) {
-        auth.watched().forEach(WatchedResource::refresh);
     }
 
     @Test
@@ -142,61 +135,6 @@ final class TokenSourcesTest {
         assertThatThrownBy(() -> BearerAuth.fromFile(directory)).isInstanceOf(UnusableFileException.class);
         Path binary = Files.write(directory.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xfe});
         assertThatThrownBy(() -> BearerAuth.fromFile(binary)).isInstanceOf(UnusableFileException.class);
-    }
-
-    @Test
-    void aChangedFileIsReadAgain() throws IOException {
-        BearerAuth fromFile = BearerAuth.fromFile(file("old"));
-        file("new");
-        assertThat(caller(fromFile, "old")).isPresent();
-        refresh(fromFile);
-        assertThat(caller(fromFile, "old")).isEmpty();
-        assertThat(caller(fromFile, "new")).isPresent();
-    }
-
-    @Test
-    @NeedsUnix("symbolic links")
-    void aReplacedSymbolicLinkIsDetected() throws IOException {
-        Path first = Files.writeString(directory.resolve("first"), "old");
-        Path second = Files.writeString(directory.resolve("second"), "new");
-        Files.setLastModifiedTime(second, Files.getLastModifiedTime(first));
-        Path link = Files.createSymbolicLink(directory.resolve("token"), first);
-        BearerAuth fromFile = BearerAuth.fromFile(link);
-        Path next = Files.createSymbolicLink(directory.resolve("next"), second);
-        Files.move(next, link, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        refresh(fromFile);
-        assertThat(caller(fromFile, "new")).isPresent();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", "   ", "two words"})
-    void aFileThatBecomesInvalidDoesNotChangeTheTokens(String content) throws IOException {
-        BearerAuth fromFile = BearerAuth.fromFile(file("old"));
-        WatchedResource watched = fromFile.watched().get(0);
-        file(content);
-        refresh(fromFile);
-        refresh(fromFile);
-        assertThat(caller(fromFile, "old")).isPresent();
-        assertThat(caller(fromFile, "")).isEmpty();
-        assertThat(watched.isStale()).isTrue();
-        assertThat(watched.failures()).isEqualTo(1);
-    }
-
-    @Test
-    void aFileThatIsDeletedAndCreatedAgainIsValid() throws IOException {
-        BearerAuth fromFile = BearerAuth.fromFile(file("old"));
-        WatchedResource watched = fromFile.watched().get(0);
-        Files.delete(directory.resolve("ops-token"));
-        refresh(fromFile);
-        assertThat(caller(fromFile, "old")).isPresent();
-        assertThat(watched.isStale()).isTrue();
-        file("old");
-        refresh(fromFile);
-        assertThat(watched.isStale()).isFalse();
-        file("new");
-        refresh(fromFile);
-        assertThat(caller(fromFile, "new")).isPresent();
-        assertThat(watched.failures()).isEqualTo(1);
     }
 
     @Test

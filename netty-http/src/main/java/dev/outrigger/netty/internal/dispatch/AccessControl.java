@@ -7,6 +7,7 @@ import dev.outrigger.http.Principal;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.log.Log;
+import dev.outrigger.netty.internal.http1.RemotePeer;
 import dev.outrigger.netty.internal.http1.RequestHead;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +23,7 @@ public final class AccessControl {
 
     private final AddressFilter addressFilter;
     private final Optional<Authenticator> authenticator;
+    private final boolean hasFiles;
     private final CsrfGuard csrfGuard;
     private final String challenge;
 
@@ -34,6 +36,8 @@ public final class AccessControl {
             AddressFilter addressFilter, Optional<Authenticator> authenticator, Set<String> hostNames, String realm) {
         this.addressFilter = addressFilter;
         this.authenticator = authenticator;
+        this.hasFiles =
+                authenticator.isPresent() && !authenticator.get().watched().isEmpty();
         this.csrfGuard = new CsrfGuard(hostNames, authenticator.isEmpty());
         this.challenge = "Bearer realm=\"" + realm + "\"";
     }
@@ -70,6 +74,17 @@ public final class AccessControl {
         return authenticator.isEmpty()
                 || head.canSeeDetails()
                 || (head.hasCredentials() && authenticate(head).isPresent());
+    }
+
+    /** Tells whether the token or the certificate that a request was admitted with has stopped working since. */
+    public boolean isRevoked(RequestHead head) {
+        RemotePeer peer = head.peer();
+        // Other authenticators are not asked twice, since their credentials may be good for one use.
+        boolean revocable = hasFiles || peer.hasCertificate();
+        return peer.lacksRequiredCertificate()
+                || (revocable
+                        && head.principal().isPresent()
+                        && authenticate(head).isEmpty());
     }
 
     private Principal requirePrincipal(RequestHead head, Access access) {

@@ -22,6 +22,7 @@ public final class RemotePeer {
     private Optional<IpAddress> address = Optional.empty();
 
     private @Nullable ClientCertificate certificate;
+    private boolean certificateRequired;
     private boolean trustedProxy;
     private boolean hasInput;
     private boolean proxyHeader;
@@ -70,7 +71,18 @@ public final class RemotePeer {
         certificate = newCertificate;
     }
 
-    boolean hasCertificate() {
+    /** Notes that the peer must have a trusted certificate. */
+    public void requireCertificate() {
+        certificateRequired = true;
+    }
+
+    /** Returns whether the peer must have a trusted certificate, and has none now. */
+    public boolean lacksRequiredCertificate() {
+        return certificateRequired && certificate().isEmpty();
+    }
+
+    /** Returns whether the peer has sent a certificate, which may be untrusted. */
+    public boolean hasCertificate() {
         return certificate != null;
     }
 

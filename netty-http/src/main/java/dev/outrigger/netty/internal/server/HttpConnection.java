@@ -17,6 +17,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private static final Log LOG = Log.of("outrigger.http");
+    private static final long ACCESS_CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ListenerContext context;
     private final ConnectionRegistry connections;
@@ -45,6 +47,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private ConnectionState state = ConnectionState.IDLE;
     private long stateSinceNanos;
+    private long accessCheckedNanos;
     private @Nullable BodyParser bodyParser;
     private long acceptBatch;
     private boolean hasReceivedRequest;
@@ -67,6 +70,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         this.peer = peer;
         this.invoker = new HandlerInvoker(context, channel, responseWriter);
         this.stateSinceNanos = context.clock().nanos();
+        this.accessCheckedNanos = stateSinceNanos;
     }
 
     @Override
@@ -354,10 +358,21 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             timedOut();
         }
         responseWriter.tick(nowNanos);
+        endRevokedEventStream(nowNanos);
         boolean readingResponse =
                 state == ConnectionState.SENDING || state == ConnectionState.CLOSING || sendBuffer.pendingBytes() > 0;
         if (slowReaderDetector.isTooSlow(readingResponse && !responseWriter.isEventStream(), nowNanos)) {
             responseWriter.reset();
+        }
+    }
+
+    /** An event stream can last for days, so it must not outlive the token or the certificate that has opened it. */
+    private void endRevokedEventStream(long nowNanos) {
+        if (responseWriter.isEventStream() && nowNanos - accessCheckedNanos >= ACCESS_CHECK_NANOS) {
+            accessCheckedNanos = nowNanos;
+            if (context.dispatcher().accessControl().isRevoked(parser.head())) {
+                responseWriter.endEventStream();
+            }
         }
     }
 

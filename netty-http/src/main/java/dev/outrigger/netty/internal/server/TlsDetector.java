@@ -43,6 +43,9 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
         }
         ChannelPipeline pipeline = ctx.pipeline();
         if (bytes.getByte(bytes.readerIndex()) == TlsHandlerFactory.HANDSHAKE_RECORD_TYPE) {
+            if (source.isCertificateRequired()) {
+                peer.requireCertificate();
+            }
             pipeline.replace(this, ConnectionCloser.TLS_HANDLER, source.newHandler(ctx.alloc()));
             pipeline.addAfter(ConnectionCloser.TLS_HANDLER, "tls-session", new TlsSessionHandler());
         } else {
@@ -62,7 +65,7 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
         public void channelRead(ChannelHandlerContext ctx, Object message) {
             // The certificate may have expired since the handshake, and that of a resumed session was not validated
             // again.
-            if (source.isCertificateRequired() && peer.certificate().isEmpty()) {
+            if (peer.lacksRequiredCertificate()) {
                 ReferenceCountUtil.release(message);
                 context.warnings().warn(RateLimitedWarnings.Kind.CERTIFICATE_NOT_TRUSTED, peer);
                 ctx.close();

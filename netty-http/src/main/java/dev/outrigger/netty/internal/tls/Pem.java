@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,7 +49,27 @@ public final class Pem {
     private Pem() {}
 
     /** @param place file and line, as the start of a message */
-    private record Block(String place, String label, byte[] der) {}
+    private record Block(String place, String label, String base64) {
+
+        byte[] der() {
+            try {
+                return Base64.getMimeDecoder().decode(base64);
+            } catch (IllegalArgumentException e) {
+                throw new NamedFileException(
+                        place + "The PEM block is not valid Base64. Copy it again, with all its characters.");
+            }
+        }
+
+        X509Certificate certificate() throws CertificateException {
+            CertificateFactory factory = CertificateFactory.getInstance("X.509");
+            try {
+                return (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(der()));
+            } catch (CertificateException e) {
+                throw new NamedFileException(
+                        place + "The certificate is damaged. Copy it again, with all its lines.", e);
+            }
+        }
+    }
 
     /**
      * Returns all certificates, in the order of the file.
@@ -56,16 +77,38 @@ public final class Pem {
      * @throws NamedFileException if there is none
      */
     static List<X509Certificate> certificates(Path file, byte[] pem) throws GeneralSecurityException {
-        CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<X509Certificate> certificates = new ArrayList<>();
-        for (Block block : blocks(file, pem, "CERTIFICATE")) {
+        for (Block block : blocks(file, lines(pem), "CERTIFICATE", Pem::warn)) {
+            certificates.add(block.certificate());
+        }
+        return certificates;
+    }
+
+    /**
+     * Returns the certificates that are whole and not commented out.
+     *
+     * @param skipped takes the fault of each damaged one, if there are whole ones too
+     * @throws NamedFileException if there is none
+     */
+    static List<X509Certificate> authorities(Path file, byte[] pem, Consumer<String> skipped)
+            throws GeneralSecurityException {
+        // OpenSSL too ignores a block whose first line is commented out.
+        List<String> lines = lines(pem).stream()
+                .map(line -> line.stripLeading().startsWith("#") ? "#" : line)
+                .toList();
+        List<X509Certificate> certificates = new ArrayList<>();
+        List<String> faults = new ArrayList<>();
+        for (Block block : blocks(file, lines, "CERTIFICATE", faults::add)) {
             try {
-                certificates.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.der)));
-            } catch (CertificateException e) {
-                throw new NamedFileException(
-                        block.place + "The certificate is damaged. Copy it again, with all its lines.", e);
+                certificates.add(block.certificate());
+            } catch (NamedFileException e) {
+                faults.add(String.valueOf(e.getMessage()));
             }
         }
+        if (certificates.isEmpty()) {
+            throw new NamedFileException(faults.get(0));
+        }
+        faults.forEach(skipped);
         return certificates;
     }
 
@@ -75,19 +118,24 @@ public final class Pem {
      * @throws NamedFileException if there is none, or it is encrypted
      */
     public static Function<PublicKey, Optional<PrivateKey>> privateKey(Path file, byte[] pem) {
-        Block block = blocks(file, pem, "(RSA |EC |ENCRYPTED )?PRIVATE KEY").get(0);
+        Block block = blocks(file, lines(pem), "(RSA |EC |ENCRYPTED )?PRIVATE KEY", Pem::warn)
+                .get(0);
         if (block.label.startsWith("ENCRYPTED")) {
             throw new NamedFileException(block.place + ENCRYPTED);
         }
-        return publicKey -> decodePrivateKey(
-                block.label.equals("PRIVATE KEY") ? block.der : toPkcs8(block.der, publicKey), publicKey);
+        byte[] der = block.der();
+        return publicKey ->
+                decodePrivateKey(block.label.equals("PRIVATE KEY") ? der : toPkcs8(der, publicKey), publicKey);
     }
 
-    /** Returns the blocks with these labels, and throws if there is none. A damaged block is then the error, and otherwise only a warning. */
-    private static List<Block> blocks(Path file, byte[] pem, String labels) {
+    private static List<String> lines(byte[] pem) {
         // A byte order mark may belong only to the first of several files that were joined.
         String bytes = new String(pem, ISO_8859_1);
-        List<String> lines = TypedText.lines(bytes.contains(BEGIN) ? bytes : TypedText.decode(pem));
+        return TypedText.lines(bytes.contains(BEGIN) ? bytes : TypedText.decode(pem));
+    }
+
+    /** Returns the blocks with these labels, and throws if there is none. A damaged block is then the error, and otherwise skipped. */
+    private static List<Block> blocks(Path file, List<String> lines, String labels, Consumer<String> skipped) {
         String text = String.join("\n", lines);
         Matcher block = BLOCK.matcher(text);
         List<Block> blocks = new ArrayList<>();
@@ -99,7 +147,7 @@ public final class Pem {
             for (int at = line.indexOf(BEGIN); at >= 0; at = line.indexOf(BEGIN, at + 1)) {
                 if (block.region(offset + at, text.length()).lookingAt()) {
                     if (block.group(1).matches(labels)) {
-                        blocks.add(new Block(place, block.group(1), base64(place, block.group(2))));
+                        blocks.add(new Block(place, block.group(1), block.group(2)));
                     }
                 } else if (!line.startsWith("#")) {
                     boolean encrypted = i + 1 < lines.size() && lines.get(i + 1).startsWith("Proc-Type:");
@@ -123,17 +171,12 @@ public final class Pem {
                                     + label + "-----. Check that it is the right file, and in the PEM format."
                             : faults.get(0));
         }
-        faults.forEach(fault -> LOG.warn("A part of a PEM file is skipped. {}", fault));
+        faults.forEach(skipped);
         return blocks;
     }
 
-    private static byte[] base64(String place, String text) {
-        try {
-            return Base64.getMimeDecoder().decode(text);
-        } catch (IllegalArgumentException e) {
-            throw new NamedFileException(
-                    place + "The PEM block is not valid Base64. Copy it again, with all its characters.");
-        }
+    private static void warn(String fault) {
+        LOG.warn("A part of a PEM file is skipped. {}", fault);
     }
 
     /** Empty if the key belongs to another public key, or cannot be read with the algorithm of this one. */

@@ -1,6 +1,8 @@
 package dev.outrigger.netty.internal.tls;
 
 import dev.outrigger.file.UnusableFileException;
+import dev.outrigger.file.WatchedResource;
+import dev.outrigger.file.internal.AccessFile;
 import dev.outrigger.file.internal.WatchedFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,6 +10,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -15,23 +20,52 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /**
  * The source of the authorities that the server trusts for client certificates.
  *
- * @param parser creates the trust manager from the contents of the files
+ * @param file the file of the authorities; empty if they are in memory
+ * @param parser creates the trust manager from the content of the file
  */
-public record TlsTrust(List<Path> files, WatchedFiles.Parser<X509ExtendedTrustManager> parser) {
+public record TlsTrust(Optional<Path> file, AccessFile.Parser<X509ExtendedTrustManager> parser) {
+
+    private static final String WHAT = "client authorities";
+
+    /** The authorities that are trusted now, and the file that they come from. */
+    record Opened(Supplier<X509ExtendedTrustManager> current, List<WatchedResource> watched) {}
 
     public static TlsTrust pem(Path authorities) {
         return new TlsTrust(
-                List.of(authorities), contents -> trustManager(Pem.certificates(authorities, contents.get(0))));
+                Optional.of(authorities),
+                (content, skipped) -> trustManager(Pem.authorities(authorities, content, skipped)));
     }
 
     public static TlsTrust keyStoreFile(Path file, char[] password) {
         return new TlsTrust(
-                List.of(file),
-                contents -> trustManager(TlsIdentity.load(contents.get(0), password.length == 0 ? null : password)));
+                Optional.of(file),
+                (content, skipped) -> trustManager(TlsIdentity.load(content, password.length == 0 ? null : password)));
     }
 
     public static TlsTrust keyStore(KeyStore authorities) {
-        return new TlsTrust(List.of(), contents -> trustManager(authorities));
+        return new TlsTrust(Optional.empty(), (content, skipped) -> trustManager(authorities));
+    }
+
+    /**
+     * Reads the authorities for the first time.
+     *
+     * @throws UnusableFileException if there is none
+     */
+    Opened open(LongSupplier nanoTime) {
+        if (file.isEmpty()) {
+            return new Opened(
+                    WatchedFiles.read(
+                                    TlsHandlerFactory.SOURCE,
+                                    WHAT,
+                                    List.of(),
+                                    none -> parser.parse(new byte[0], fault -> {}))::current,
+                    List.of());
+        }
+        AccessFile<X509ExtendedTrustManager> authorities = AccessFile.read(
+                new AccessFile.Format<>(TlsHandlerFactory.SOURCE, WHAT, FixedTrust.NOBODY, parser),
+                file.get(),
+                nanoTime);
+        return new Opened(authorities::current, List.of(authorities));
     }
 
     private static X509ExtendedTrustManager trustManager(List<X509Certificate> certificates)

@@ -112,7 +112,8 @@ final class CertificateBundleTest {
                 Optional.empty(),
                 false,
                 TlsAlgorithms.DEFAULT,
-                InstantSource.system());
+                InstantSource.system(),
+                System::nanoTime);
 
         write("renewed renewed root other middle", "renewed");
         source.watchedFiles().forEach(WatchedResource::refresh);
@@ -142,12 +143,10 @@ final class CertificateBundleTest {
             Files.writeString(key(), (start + KEYS.get("server")).replace("\n", lineEnd), charset);
 
             assertThat(sent()).isEqualTo("server middle");
-            assertThat(WatchedFiles.read(
-                                    "authorities",
-                                    "authorities",
-                                    List.of(bundle()),
-                                    TlsTrust.pem(bundle()).parser())
+            assertThat(TlsTrust.pem(bundle())
+                            .open(System::nanoTime)
                             .current()
+                            .get()
                             .getAcceptedIssuers())
                     .hasSize(2);
         }

@@ -38,8 +38,9 @@ final class TlsTrustTest {
     public static void main(String[] files) throws Exception {
         List<X509Certificate> chain = Pem.certificates(Path.of(files[1]), Files.readAllBytes(Path.of(files[1])));
         TlsTrust.pem(Path.of(files[0]))
-                .parser()
-                .parse(List.of(Files.readAllBytes(Path.of(files[0]))))
+                .open(System::nanoTime)
+                .current()
+                .get()
                 .checkClientTrusted(chain.toArray(X509Certificate[]::new), "EC");
     }
 }
