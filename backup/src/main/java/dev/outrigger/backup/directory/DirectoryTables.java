@@ -464,6 +464,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             TableActions.requireRunningNode();
             data.unclosed.requireNone(table);
             if (!reopens) {
+                data.actions.expect(table);
                 closer.setAsideNewDirectory(table);
             }
             requireReplaceable(staged); // The engine may have written its first file when it was closed.

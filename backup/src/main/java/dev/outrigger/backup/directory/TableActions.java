@@ -33,6 +33,9 @@ final class TableActions {
     /** Present from the close of the last open table. No further job renews it. Guarded by this. */
     private Optional<Outage> outage = Optional.empty();
 
+    /** The tables that had no directory, and that a restore is putting in place. Their directories appear before they are open. */
+    private final Set<TableName> arriving = ConcurrentHashMap.newKeySet();
+
     TableActions(DirectoryTablesBuilder settings, DataDirectory data) {
         this.settings = settings;
         this.data = data;
@@ -101,6 +104,7 @@ final class TableActions {
     void open(TableName table) throws Exception {
         requireRunningNode();
         run(settings.opener, table);
+        arriving.remove(table);
         resumeCalls();
     }
 
@@ -114,8 +118,19 @@ final class TableActions {
         }
     }
 
+    /** Records that a restore is about to create the directory of a table. It counts as closed until {@link #open} or {@link #forget}. */
+    void expect(TableName table) {
+        arriving.add(table);
+    }
+
+    /** Tells whether the host can serve a table that has a directory, unless a running job has closed it. */
+    boolean isOpen(TableName table) {
+        return !arriving.contains(table) && data.reopening.reasonOf(table).isEmpty();
+    }
+
     /** Records that a closed table will not be opened, since it is gone. An empty node is not paused. */
     synchronized void forget(TableName table) {
+        arriving.remove(table);
         if (closedLast().equals(Optional.of(table))) {
             resumeCalls();
         }
@@ -157,8 +172,7 @@ final class TableActions {
 
     private boolean isLastOpen(TableName table) {
         try {
-            return !data.hasTable(other ->
-                    !other.equals(table) && data.reopening.reasonOf(other).isEmpty());
+            return !data.hasTable(other -> !other.equals(table) && isOpen(other));
         } catch (IOException | RuntimeException e) {
             LOG.debug("The tables cannot be listed, so no other one counts as open", e);
             return true;

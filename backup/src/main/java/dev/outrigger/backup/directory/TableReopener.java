@@ -221,7 +221,7 @@ final class TableReopener implements ClosedTables {
     public boolean hasOtherTable() {
         try {
             data.actions.noticeNewTables();
-            return data.hasTable(table -> reasonOf(table).isEmpty());
+            return data.hasTable(data.actions::isOpen);
         } catch (IOException | RuntimeException e) {
             LOG.debug("The tables cannot be listed, so none counts as open", e);
             return false;

@@ -4,6 +4,7 @@ import static dev.outrigger.backup.directory.TestHost.ORDERS;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.internal.context.JobStoppedException;
@@ -172,6 +173,31 @@ class ClosedEngineTest {
         onOpen = table -> {};
         await().until(() -> !calls.isPaused());
         assertThat(host.contents(ORDERS)).isEqualTo(OLD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewTableEndsThePauseOfAClosedOneOnlyWhenItIsOpen(boolean opens) throws Exception {
+        open(builder(), ORDERS);
+        ClosedTables closed = TableLayout.of(tables).closedTables().get(0);
+        List<Boolean> servesMeanwhile = new ArrayList<>();
+        onOpen = table -> {
+            if (table.equals(USERS)) {
+                servesMeanwhile.add(closed.hasOtherTable() || !calls.isPaused());
+            }
+            if (table.equals(ORDERS) || !opens) {
+                fail();
+            }
+        };
+        assertThatThrownBy(this::backUp).hasMessageContaining("could not be opened again");
+
+        Throwable failure =
+                catchThrowable(() -> inJob(() -> commit(TestHost.stage(tables, "r1", USERS, false, RESTORED))));
+
+        assertThat(failure == null).isEqualTo(opens);
+        assertThat(servesMeanwhile).containsExactly(false);
+        assertThat(closed.hasOtherTable()).isEqualTo(opens);
+        assertThat(calls.isPaused()).isEqualTo(!opens);
     }
 
     @Test
