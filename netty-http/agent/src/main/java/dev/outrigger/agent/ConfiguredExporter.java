@@ -29,7 +29,7 @@ final class ConfiguredExporter {
         this.settings = settings;
         namesOf020 = AgentSettings.namesOf020(settings);
         ReloadedRules.First first = new ReloadedRules.First(file);
-        http = ExporterHttp.read(first.document().root(), environment);
+        http = ExporterHttp.read(first.document().root(), environment).watching(file, environment);
         rules = new ReloadedRules(first, namesOf020, System::nanoTime, warning -> Agent.LOG.warn("{}", warning));
     }
 

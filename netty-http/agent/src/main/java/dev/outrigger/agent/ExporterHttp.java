@@ -1,26 +1,42 @@
 package dev.outrigger.agent;
 
+import dev.outrigger.agent.PasswordGuard.Account;
+import dev.outrigger.file.WatchedResource;
+import dev.outrigger.file.internal.AccessFile;
+import dev.outrigger.http.Authenticator;
 import dev.outrigger.http.PathTemplate;
+import dev.outrigger.http.Principal;
+import dev.outrigger.http.Request;
+import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.metrics.JmxSource;
 import dev.outrigger.netty.OpsSidecarBuilder;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Reads the mapping {@code httpServer} of jmx_exporter's file, and applies it to a sidecar. Immutable. */
 final class ExporterHttp {
 
     private final Optional<ExporterTls> tls;
-    private final Optional<ExporterPassword> password;
+    private final Optional<Supplier<Account>> password;
+    private final List<WatchedResource> passwordFile;
     private final Optional<String> metricsPath;
 
-    private ExporterHttp(Optional<ExporterTls> tls, Optional<ExporterPassword> password, Optional<String> metricsPath) {
+    private ExporterHttp(
+            Optional<ExporterTls> tls,
+            Optional<Supplier<Account>> password,
+            List<WatchedResource> passwordFile,
+            Optional<String> metricsPath) {
         this.tls = tls;
         this.password = password;
+        this.passwordFile = passwordFile;
         this.metricsPath = metricsPath;
     }
 
@@ -45,13 +61,25 @@ final class ExporterHttp {
         VariableExpansion variables = new VariableExpansion(environment);
         return new ExporterHttp(
                 server.filter(keys -> isOn(keys, "ssl")).map(keys -> ExporterTls.read(keys, variables)),
-                server.filter(keys -> isOn(keys, "authentication")).map(keys -> ExporterPassword.read(keys, variables)),
+                server.filter(keys -> isOn(keys, "authentication"))
+                        .map(keys -> Account.of(ExporterPassword.read(keys, variables)))
+                        .map(account -> () -> account),
+                List.of(),
                 server.flatMap(keys -> keys.orWarn("metrics", keys::mapping, "a mapping"))
                         .flatMap(ExporterHttp::metricsPath));
     }
 
+    /** Returns these settings with a password that follows the file. A pipe cannot be read again, so its password stays. */
+    ExporterHttp watching(Path file, Map<String, String> environment) {
+        if (password.isEmpty() || !Files.isRegularFile(file)) {
+            return this;
+        }
+        AccessFile<Account> watched = PasswordFile.watch(file, environment, System::nanoTime);
+        return new ExporterHttp(tls, Optional.of(watched::current), List.of(watched), metricsPath);
+    }
+
     /** Tells whether TLS or authentication is turned on. As in jmx_exporter, a key without a value turns it on too. */
-    private static boolean isOn(YamlMapping parent, String key) {
+    static boolean isOn(YamlMapping parent, String key) {
         try {
             return parent.has(key) && parent.flag(key).orElse(true);
         } catch (IllegalArgumentException noBoolean) {
@@ -108,7 +136,10 @@ final class ExporterHttp {
                         "token-file too, since this port serves only metrics and probes without it");
             }
             // Callers who are not identified see no messages.
-            sidecar.auth(request -> Optional.empty()).withoutStatusPage().editRoutes(ExporterRoutes::probesAndMetrics);
+            sidecar.auth(new Nobody(passwordFile)).withoutStatusPage().editRoutes(ExporterRoutes::probesAndMetrics);
+        } else if (!passwordFile.isEmpty()) {
+            Path tokenFile = Path.of(settings.value(Setting.TOKEN_FILE).orElseThrow());
+            sidecar.auth(BearerAuth.fromFile(tokenFile).or(new Nobody(passwordFile)));
         }
         if (restricted || password.isPresent()) {
             metricsPaths.forEach(sidecar::anonymous);
@@ -136,5 +167,14 @@ final class ExporterHttp {
         metricsPath.ifPresent(paths::add);
         paths.add(ExporterRoutes.METRICS);
         return paths;
+    }
+
+    /** Identifies no caller, and has the sidecar watch the file of the password, which {@link PasswordGuard} checks. */
+    private record Nobody(List<WatchedResource> watched) implements Authenticator {
+
+        @Override
+        public Optional<Principal> authenticate(Request head) {
+            return Optional.empty();
+        }
     }
 }

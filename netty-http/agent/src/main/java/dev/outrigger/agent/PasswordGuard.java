@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 
 /**
  * Asks for the password of jmx_exporter's file by Basic authentication (RFC 7617). Safe for any thread.
@@ -22,14 +23,20 @@ final class PasswordGuard {
 
     private static final String BASIC = "Basic ";
 
-    private final String userPrefix;
-    private final PasswordHashVerifier checks;
+    private final Supplier<Account> current;
     private final Problem refusal;
 
+    /** A user and the verifier of the password, which remembers its results. */
+    record Account(String userPrefix, PasswordHashVerifier verifier) {
+
+        static Account of(ExporterPassword password) {
+            return new Account(password.username() + ":", new PasswordHashVerifier(password.isRight()));
+        }
+    }
+
     /** @param tokens whether the sidecar has tokens, which are accepted too */
-    PasswordGuard(ExporterPassword password, boolean tokens) {
-        this.userPrefix = password.username() + ":";
-        this.checks = new PasswordHashVerifier(password.isRight());
+    PasswordGuard(Supplier<Account> current, boolean tokens) {
+        this.current = current;
         Problem basic = Problem.of(
                         401,
                         "Send the user name and password of the exporter's file with Basic authentication"
@@ -54,13 +61,14 @@ final class PasswordGuard {
         if (request.principal().isPresent()) {
             return handler.handle(request);
         }
-        String password = password(request).orElseThrow(refusal::asException);
-        CompletableFuture<Boolean> check = checks.check(request.clientAddress(), password);
+        Account account = current.get();
+        String password = password(request, account.userPrefix).orElseThrow(refusal::asException);
+        CompletableFuture<Boolean> check = account.verifier.check(request.clientAddress(), password);
         return Response.async(check.thenApply(right -> answer(right, request, handler)), () -> check.cancel(false));
     }
 
     /** Returns the password if the request has one for the right user. */
-    private Optional<String> password(Request request) {
+    private static Optional<String> password(Request request, String userPrefix) {
         List<String> headers = request.headers("Authorization");
         if (headers.size() != 1 || !headers.get(0).regionMatches(true, 0, BASIC, 0, BASIC.length())) {
             return Optional.empty();

@@ -138,7 +138,9 @@ final class ReloadedRules implements Supplier<JmxRules> {
         file = ExporterFile.read(root, namesOf020);
         content = changed;
         if (!root.source("httpServer").equals(httpServer)) {
-            root.warn("httpServer", "The change of 'httpServer' has no effect until you restart the process.");
+            root.warn(
+                    "httpServer",
+                    "The change of 'httpServer' has no effect until you restart the process, except that it replaces or revokes a password.");
         }
         if (file.excludeJvmMetrics() != excludeJvmMetrics) {
             root.warn(

@@ -41,7 +41,7 @@ import org.yaml.snakeyaml.resolver.Resolver;
 final class YamlDocument {
 
     /** More than the 3 million characters that the exporter reads. */
-    private static final int MAX_BYTES = 16 << 20;
+    static final int MAX_BYTES = 16 << 20;
 
     private static final Pattern JSON_START = Pattern.compile("\\uFEFF?\\s*\\{");
     private static final Pattern INDENT = Pattern.compile("(?m)^\\h+");
@@ -161,6 +161,11 @@ final class YamlDocument {
     /** Returns the warnings so far in the order of their lines, with one for each key that nobody has read. */
     List<String> warnings() {
         mappings.forEach(mapping -> mapping.warnOfUnreadKeys(readKeys));
+        return warningsOfReadKeys();
+    }
+
+    /** Returns the warnings so far in the order of their lines, for a caller that reads only a part of the file. */
+    List<String> warningsOfReadKeys() {
         return warnings.stream()
                 .sorted(Comparator.comparingInt(Warning::line))
                 .map(warning -> (origin(warning.line) + ": " + warning.text).replaceAll("\\p{Cntrl}", "_"))

@@ -99,7 +99,8 @@ final class PasswordHashVerifierTest {
 
     @Test
     void probesAreAnsweredWhileManyPasswordsWaitAndTheFirstRightOneSucceeds() throws IOException {
-        PasswordGuard guard = new PasswordGuard(new ExporterPassword("prom", this::isRight), false);
+        PasswordGuard.Account account = PasswordGuard.Account.of(new ExporterPassword("prom", this::isRight));
+        PasswordGuard guard = new PasswordGuard(() -> account, false);
         try (OpsSidecar sidecar = OpsSidecar.builder("node")
                 .listen("127.0.0.1", 0)
                 .drainDelay(Duration.ZERO)
