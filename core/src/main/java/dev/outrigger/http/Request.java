@@ -44,10 +44,20 @@ public interface Request {
     byte[] body();
 
     /**
-     * Returns whether the response may contain messages, details and stack traces: the caller is authorised, or the sidecar has
+     * Returns whether the response may contain messages and details that were written for a reader: the caller is authorised, or the sidecar has
      * no authentication. Always false on a connection that began with a PROXY header.
      */
     boolean canSeeDetails();
+
+    /**
+     * Returns whether the response may also contain the message and the stack trace of an exception, which can quote a
+     * password. The caller {@linkplain #canSeeDetails() can see details}, and is authenticated, has a verified client
+     * certificate, or is local. A client is local on a Unix domain socket, 127.0.0.1 or ::1, unless
+     * {@code X-Forwarded-For}, {@code Forwarded} or {@code X-Real-IP} names another address.
+     */
+    default boolean canSeeExceptions() {
+        return canSeeDetails();
+    }
 
     /**
      * Returns the authenticated caller. Empty if there is no authentication, on a connection that began with a PROXY header, and during

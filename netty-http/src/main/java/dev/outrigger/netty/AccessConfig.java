@@ -144,6 +144,7 @@ final class AccessConfig {
         return new AccessControl(
                 listener.addressFilter(List.copyOf(trustedProxies)),
                 listener.isProbesOnly() && authenticator.isEmpty() ? Optional.of(NOBODY) : authenticator,
+                insecureWrites,
                 Set.copyOf(hostNames),
                 REALM);
     }

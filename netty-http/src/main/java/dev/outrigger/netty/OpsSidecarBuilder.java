@@ -320,12 +320,14 @@ public final class OpsSidecarBuilder implements Registrar {
     }
 
     /**
-     * Allows routes that write without {@link #auth authentication} on a main address that is not loopback. Everybody
-     * who reaches the port can then call them, and for example restore a backup over live tables. Use this only where
-     * something else, such as a service mesh, controls the access.
+     * Lets every client call the routes that write although there is no {@link #auth authentication}. Everybody who
+     * reaches the port can then, for example, restore a backup over live tables. Use this only where something else,
+     * such as a service mesh, controls the access.
      *
-     * <p>Default: {@link #start()} throws an {@link IllegalArgumentException} for such a sidecar. This method does not
-     * apply to further {@linkplain #listener listeners}.
+     * <p>Default: only a {@linkplain dev.outrigger.http.Request#canSeeExceptions() local client} or one with a verified
+     * certificate may write, and others get 403. {@link #start()} throws an {@link IllegalArgumentException} if the
+     * main address is not loopback. A further {@linkplain #listener listener} that serves these routes must be local
+     * even with this method.
      */
     public OpsSidecarBuilder insecureWrites() {
         config.access.insecureWrites = true;

@@ -54,7 +54,7 @@ final class AddressFilterTest {
     private static TestServer server(List<String> allowed, List<String> proxies) {
         AddressFilter addressFilter = new AddressFilter(ranges(allowed), ranges(proxies));
         return TestServer.withAccessControl(
-                new AccessControl(addressFilter, Optional.empty(), Set.of("a"), "test"), routes());
+                new AccessControl(addressFilter, Optional.empty(), false, Set.of("a"), "test"), routes());
     }
 
     private static List<IpRange> ranges(List<String> texts) {
@@ -115,7 +115,7 @@ final class AddressFilterTest {
     void rejectedClientsDoNotOccupyConnections() {
         AddressFilter addressFilter = new AddressFilter(ranges(List.of("127.0.0.1")), List.of());
         try (TestServer server = TestServer.withAccessControl(
-                        new AccessControl(addressFilter, Optional.empty(), Set.of("a"), "test"), routes());
+                        new AccessControl(addressFilter, Optional.empty(), false, Set.of("a"), "test"), routes());
                 RawClient waiting = RawClient.from(INSIDE, server.address())) {
             List<RawClient> rejected = new ArrayList<>();
             try {
@@ -219,7 +219,7 @@ final class AddressFilterTest {
         Path key = Files.writeString(directory.resolve("tls.key"), certificates.key("server"));
         AddressFilter addressFilter = new AddressFilter(ranges(List.of("127.0.0.1")), List.of());
         try (TestServer server = TestServer.withTls(
-                        new AccessControl(addressFilter, Optional.empty(), Set.of("a"), "test"),
+                        new AccessControl(addressFilter, Optional.empty(), false, Set.of("a"), "test"),
                         Tls.pem(chain, key).open(InstantSource.system()),
                         EventLoopTransport.best(),
                         routes());
@@ -298,6 +298,7 @@ final class AddressFilterTest {
         AccessControl accessControl = new AccessControl(
                 AddressFilter.NONE,
                 token.map(secret -> BearerAuth.of("operator", secret, Permission.WRITE)),
+                false,
                 Set.of("a"),
                 "test");
         Route write = Route.writing(Method.POST, "/write").handledBy(r -> Response.text(200, "written"));

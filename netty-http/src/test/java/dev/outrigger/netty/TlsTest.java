@@ -110,7 +110,7 @@ final class TlsTest {
 
     private TestServer server(TlsHandlerFactory source, EventLoopTransport transport) {
         return TestServer.withTls(
-                new AccessControl(AddressFilter.NONE, Optional.of(AUTH), Set.of(), "test"),
+                new AccessControl(AddressFilter.NONE, Optional.of(AUTH), false, Set.of(), "test"),
                 source,
                 transport,
                 routes());

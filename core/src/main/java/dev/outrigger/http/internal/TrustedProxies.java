@@ -52,7 +52,8 @@ public final class TrustedProxies {
         return Optional.of(client);
     }
 
-    private static Optional<IpAddress> address(String text) {
+    /** Parses an address as proxies write it. */
+    static Optional<IpAddress> address(String text) {
         Matcher withPort = WITH_PORT.matcher(text);
         if (!withPort.matches()) {
             return IpAddress.tryParse(text);

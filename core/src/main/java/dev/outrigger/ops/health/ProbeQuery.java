@@ -7,8 +7,8 @@ import dev.outrigger.http.Query;
 import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.internal.AcceptMatch;
-import dev.outrigger.http.internal.ProxiedRequest;
 import dev.outrigger.http.internal.QualityValue;
+import dev.outrigger.http.internal.ServerRequest;
 import dev.outrigger.text.TypedValues;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -46,7 +46,7 @@ record ProbeQuery(
     static ProbeQuery of(Request request, boolean listsShards) {
         DetailLevel detailLevel = DetailLevel.of(request);
         boolean headersOnly = request.method() != Method.GET;
-        boolean hidesShards = listsShards && request instanceof ProxiedRequest proxied && proxied.followsProxyHeader();
+        boolean hidesShards = listsShards && request instanceof ServerRequest proxied && proxied.followsProxyHeader();
         if (request.query().isEmpty() && !headersOnly && !hidesShards) {
             // Nearly all probes take this path, so it allocates nothing.
             return detailLevel == DetailLevel.FULL ? DEFAULT_FULL : DEFAULT_SUMMARY;

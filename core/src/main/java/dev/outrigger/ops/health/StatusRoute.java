@@ -13,6 +13,7 @@ import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.internal.LazyHandler;
+import dev.outrigger.http.internal.ServerRequest;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.naming.LibraryNames;
@@ -108,6 +109,9 @@ public final class StatusRoute implements Handler {
     }
 
     private boolean mayWrite(Request request) {
+        if (request instanceof ServerRequest checked) {
+            return checked.mayWrite();
+        }
         return request.principal()
                 .map(caller -> caller.permission() == Permission.WRITE)
                 .orElse(!node.authEnabled());

@@ -21,23 +21,36 @@ public final class AccessControl {
 
     private static final Log LOG = Log.of("outrigger.http");
 
+    private static final String ONLY_LOCAL_WRITES =
+            "This node has no authentication, so only a local client may write: one on a Unix socket, 127.0.0.1 or ::1, for"
+                    + " which no proxy names another address. Send the request on the node itself, or give the node"
+                    + " token-file or auth(...). With insecureWrites(), everybody who reaches the port may write.";
+
     private final AddressFilter addressFilter;
     private final Optional<Authenticator> authenticator;
     private final boolean hasFiles;
+    private final boolean insecureWrites;
     private final CsrfGuard csrfGuard;
     private final String challenge;
 
     /**
-     * @param authenticator identifies the callers; if empty, everybody may call every route
+     * @param authenticator identifies the callers; if empty, everybody may read, and local clients and those with a
+     *     verified certificate may write
+     * @param insecureWrites whether everybody may write if there is no authenticator
      * @param hostNames the names under which browsers may call routes that write, in lower case
      * @param realm the realm in the {@code WWW-Authenticate} header; without quotes
      */
     public AccessControl(
-            AddressFilter addressFilter, Optional<Authenticator> authenticator, Set<String> hostNames, String realm) {
+            AddressFilter addressFilter,
+            Optional<Authenticator> authenticator,
+            boolean insecureWrites,
+            Set<String> hostNames,
+            String realm) {
         this.addressFilter = addressFilter;
         this.authenticator = authenticator;
         this.hasFiles =
                 authenticator.isPresent() && !authenticator.get().watched().isEmpty();
+        this.insecureWrites = insecureWrites;
         this.csrfGuard = new CsrfGuard(hostNames, authenticator.isEmpty());
         this.challenge = "Bearer realm=\"" + realm + "\"";
     }
@@ -58,7 +71,7 @@ public final class AccessControl {
                 requirePrincipal(head, access);
             }
         } else if (authenticator.isEmpty()) {
-            head.setSeesDetails(true);
+            head.setOpenAccess(insecureWrites);
         } else if (endpoint.requiresAuth(access)) {
             head.setPrincipal(requirePrincipal(head, access));
         } else if (head.hasCredentials()) {
@@ -66,6 +79,9 @@ public final class AccessControl {
         }
         if (access == Access.WRITE) {
             csrfGuard.check(head);
+            if (!head.mayWrite()) {
+                throw Problem.of(403, ONLY_LOCAL_WRITES).asException();
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.outrigger.netty.internal.http1;
 
 import dev.outrigger.http.IpAddress;
+import dev.outrigger.http.internal.LocalClient;
 import dev.outrigger.netty.internal.tls.ClientCertificate;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.SocketChannel;
@@ -38,6 +39,12 @@ public final class RemotePeer {
             address = Optional.of(IpAddress.of(remote.getAddress()));
         }
         return address;
+    }
+
+    /** Returns whether the peer is on a Unix domain socket, 127.0.0.1 or ::1. It may still be a proxy for other clients. */
+    boolean isLocal() {
+        Optional<IpAddress> known = address();
+        return known.isPresent() ? LocalClient.isLocal(known.get()) : !(channel instanceof SocketChannel);
     }
 
     /** Sets whether the peer is a proxy whose {@code X-Forwarded-For} header is trusted. */

@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.outrigger.http.IpAddress;
 import dev.outrigger.http.Method;
+import dev.outrigger.http.Permission;
 import dev.outrigger.http.Principal;
 import dev.outrigger.http.Query;
 import dev.outrigger.http.RequestNotes;
-import dev.outrigger.http.internal.ProxiedRequest;
+import dev.outrigger.http.internal.LocalClient;
+import dev.outrigger.http.internal.ServerRequest;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A connection reuses one head for many requests, as long as the event loop answers them. A head that is passed to another
  * thread is not reused.
  */
-public final class RequestHead implements ProxiedRequest {
+public final class RequestHead implements ServerRequest {
 
     /**
      * Enough for the head of a probe; the array grows for a larger one. Many probes open a connection each, so it must be
@@ -59,6 +61,7 @@ public final class RequestHead implements ProxiedRequest {
     private String requestId = "";
     private byte[] body = NO_BODY;
     private boolean seesDetails;
+    private boolean insecureWrites;
     private @Nullable RemotePeer peer;
     private @Nullable IpAddress forwardedAddress;
     private @Nullable Principal principal;
@@ -76,6 +79,7 @@ public final class RequestHead implements ProxiedRequest {
         requestId = "";
         body = NO_BODY;
         seesDetails = false;
+        insecureWrites = false;
         forwardedAddress = null;
         principal = null;
         notes = null;
@@ -168,8 +172,14 @@ public final class RequestHead implements ProxiedRequest {
         this.body = body;
     }
 
-    public void setSeesDetails(boolean seesDetails) {
-        this.seesDetails = seesDetails;
+    /**
+     * Notes that the sidecar has no authentication, so that the caller sees details.
+     *
+     * @param everybodyWrites whether the caller may write even if it is neither local nor has a certificate
+     */
+    public void setOpenAccess(boolean everybodyWrites) {
+        this.seesDetails = true;
+        this.insecureWrites = everybodyWrites;
     }
 
     public boolean isVersion10() {
@@ -303,6 +313,24 @@ public final class RequestHead implements ProxiedRequest {
     @Override
     public boolean canSeeDetails() {
         return seesDetails;
+    }
+
+    @Override
+    public boolean canSeeExceptions() {
+        return seesDetails && (principal != null || isLocalOrCertified());
+    }
+
+    @Override
+    public boolean mayWrite() {
+        return principal != null
+                ? principal.permission() == Permission.WRITE
+                : seesDetails && (insecureWrites || isLocalOrCertified());
+    }
+
+    /** Evaluated on demand, because most probes do not need it. */
+    private boolean isLocalOrCertified() {
+        return (peer().isLocal() && !LocalClient.isForwardedForOther(this))
+                || peer().certificate().isPresent();
     }
 
     @Override

@@ -62,7 +62,7 @@ public final class TestServer implements AutoCloseable {
 
     /** Allows every request. The server's host name is {@code a}. */
     public static final AccessControl ALLOW_ALL =
-            new AccessControl(AddressFilter.NONE, Optional.empty(), Set.of("a"), "test");
+            new AccessControl(AddressFilter.NONE, Optional.empty(), false, Set.of("a"), "test");
 
     private static final int MAX_CONNECTIONS = 256;
 
@@ -127,13 +127,14 @@ public final class TestServer implements AutoCloseable {
     }
 
     static TestServer withMaxConnections(int max, Authenticator authenticator, Route... routes) {
-        AccessControl access = new AccessControl(AddressFilter.NONE, Optional.of(authenticator), Set.of(), "test");
+        AccessControl access =
+                new AccessControl(AddressFilter.NONE, Optional.of(authenticator), false, Set.of(), "test");
         return new TestServer(ANY_PORT, EventLoopTransport.best(), access, Optional.empty(), max, List.of(routes));
     }
 
     static TestServer withAuthenticator(Authenticator authenticator, Route... routes) {
         return withAccessControl(
-                new AccessControl(AddressFilter.NONE, Optional.of(authenticator), Set.of(), "test"), routes);
+                new AccessControl(AddressFilter.NONE, Optional.of(authenticator), false, Set.of(), "test"), routes);
     }
 
     public static TestServer withAccessControl(AccessControl accessControl, Route... routes) {
