@@ -15,7 +15,7 @@ public interface HealthCheck {
      * Checks the component now.
      *
      * @throws Exception if the component could not be checked, which counts as a failure and is logged once
-     *     with its stack trace; the message is shown to authorised readers only
+     *     with its stack trace; the message is shown to authenticated and local clients only
      */
     HealthResult check() throws Exception;
 }

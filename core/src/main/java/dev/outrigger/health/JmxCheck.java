@@ -2,6 +2,7 @@ package dev.outrigger.health;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.health.internal.ExceptionText;
 import dev.outrigger.text.InvalidValueException;
 import dev.outrigger.text.ObjectNames;
 import dev.outrigger.text.Sentences;
@@ -149,6 +150,7 @@ public final class JmxCheck implements HealthCheck {
         List<String> faults = new ArrayList<>();
         int skipped = 0;
         int refused = 0;
+        Optional<String> redactedFirst = Optional.empty();
         for (ObjectName bean : beans) {
             try {
                 Object value = server.getAttribute(bean, attribute);
@@ -162,7 +164,12 @@ public final class JmxCheck implements HealthCheck {
                 refused++;
                 faults.add("The MBean server refuses to read " + attribute + " of " + bean);
             } catch (JMException | RuntimeException e) {
-                faults.add(attribute + " of " + bean + " cannot be read: " + (e.getCause() == null ? e : e.getCause()));
+                Throwable thrown = e.getCause() == null ? e : e.getCause();
+                String unread = attribute + " of " + bean + " cannot be read: ";
+                if (faults.isEmpty()) {
+                    redactedFirst = Optional.of(unread + ExceptionText.redacted(thrown));
+                }
+                faults.add(unread + thrown);
             }
         }
         if (skipped == beans.size()) {
@@ -172,8 +179,11 @@ public final class JmxCheck implements HealthCheck {
         } else if (faults.isEmpty()) {
             return HealthResult.healthy();
         }
-        HealthResult result = HealthResult.unhealthy(
-                Sentences.join(faults.get(0), faults.size() == 1 ? "" : faults.size() + " MBeans fail in all"));
+        String others = faults.size() == 1 ? "" : faults.size() + " MBeans fail in all";
+        HealthResult result = HealthResult.unhealthy(Sentences.join(faults.get(0), others));
+        if (redactedFirst.isPresent()) {
+            return ExceptionText.withRedactedMessage(result, Sentences.join(redactedFirst.get(), others));
+        }
         return refused == faults.size() ? result.withAction(WHEN_REFUSED) : result;
     }
 

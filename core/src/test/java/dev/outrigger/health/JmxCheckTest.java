@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.health.internal.ExceptionText;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -177,8 +178,11 @@ class JmxCheckTest {
         });
 
         assertThat(check.is("Value", 0).check())
-                .isEqualTo(HealthResult.unhealthy(
-                        "Value of db:type=State cannot be read: java.lang.IllegalStateException: closed."));
+                .isEqualTo(ExceptionText.withRedactedMessage(
+                        HealthResult.unhealthy(
+                                "Value of db:type=State cannot be read: java.lang.IllegalStateException: closed."),
+                        "Value of db:type=State cannot be read: " + ExceptionText.redacted(new IllegalStateException())
+                                + "."));
     }
 
     @Test

@@ -37,4 +37,9 @@ public record ConnectivityReport(String name, String kind, Optional<String> url,
         }
         return check.last().flatMap(last -> last.result().message());
     }
+
+    /** Returns this report without the text of an exception. */
+    public ConnectivityReport redacted() {
+        return new ConnectivityReport(name, kind, url, required, check.redacted());
+    }
 }

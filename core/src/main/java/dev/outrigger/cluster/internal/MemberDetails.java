@@ -40,7 +40,14 @@ public record MemberDetails(
                     "shards_allow_restart",
                     JsonSchema.bool().nullable(),
                     "Whether this member can stop without risk for a shard. Null if its host does not tell.")
-            .field("problems", JsonSchema.listOf(MemberProblem.schema().named("MemberProblem")))
+            .field(
+                    "problems",
+                    JsonSchema.listOf(MemberProblem.schema()
+                            .optional(
+                                    "redacted_message",
+                                    JsonSchema.string(),
+                                    "What to show instead of the message to a client that may not see the text of an exception.")
+                            .named("MemberProblem")))
             .optional("led", JsonSchema.string(), "The ids of the shards that this member leads.")
             .optional(
                     "named_shards",
@@ -74,12 +81,24 @@ public record MemberDetails(
         return (recovers || unread) && MemberProblem.reasons(report).equals(Set.of(BuiltInProblem.SHARDS.label()));
     }
 
+    MemberDetails redacted() {
+        return new MemberDetails(
+                ready,
+                takesTraffic,
+                leading,
+                shardsAllowRestart,
+                problems.stream().map(MemberProblem::redacted).toList(),
+                led,
+                named,
+                faultExpected);
+    }
+
     void write(JsonWriter json) {
         json.field("ready", ready)
                 .field("takes_traffic", takesTraffic)
                 .field("leading", leading)
                 .anyField("shards_allow_restart", shardsAllowRestart.orElse(null))
-                .objects("problems", problems, (fields, problem) -> problem.write(fields))
+                .objects("problems", problems, (fields, problem) -> problem.writeForRelay(fields))
                 .field("led", led.toString());
         named.ifPresent(counts -> json.object(
                 "named_shards",

@@ -23,8 +23,16 @@ import java.util.Set;
  * @param action what to do; empty if nothing is known
  * @param link a page with more about it; empty if the host gives none
  * @param since when it began; empty if that is not known
+ * @param redactedMessage what stands for the message if that has the text of an exception. It travels with the message,
+ *     because the member that relays a problem has its own readers
  */
-public record MemberProblem(String reason, String message, String action, String link, Optional<Since> since) {
+public record MemberProblem(
+        String reason,
+        String message,
+        String action,
+        String link,
+        Optional<Since> since,
+        Optional<String> redactedMessage) {
 
     private static final int MAX_PROBLEMS = 5;
 
@@ -38,6 +46,7 @@ public record MemberProblem(String reason, String message, String action, String
     public MemberProblem {
         reason = Excerpt.of(reason, MAX_NAME_LENGTH);
         message = Excerpt.of(message, MAX_LENGTH);
+        redactedMessage = redactedMessage.map(text -> Excerpt.of(text, MAX_LENGTH));
         action = Excerpt.of(action, MAX_LENGTH);
         link = link.length() > MAX_NAME_LENGTH || DetailSanitizer.isScript(link) ? "" : link;
     }
@@ -45,6 +54,11 @@ public record MemberProblem(String reason, String message, String action, String
     /** Creates a problem whose start time is unknown. */
     public MemberProblem(String reason, String message, String action, String link) {
         this(reason, message, action, link, Optional.empty());
+    }
+
+    /** Creates a problem without the text of an exception. */
+    public MemberProblem(String reason, String message, String action, String link, Optional<Since> since) {
+        this(reason, message, action, link, since, Optional.empty());
     }
 
     /**
@@ -72,7 +86,12 @@ public record MemberProblem(String reason, String message, String action, String
     }
 
     public MemberProblem withSince(Optional<Since> newSince) {
-        return new MemberProblem(reason, message, action, link, newSince);
+        return new MemberProblem(reason, message, action, link, newSince, redactedMessage);
+    }
+
+    /** Returns this problem without the text of an exception. */
+    public MemberProblem redacted() {
+        return redactedMessage.isEmpty() ? this : new MemberProblem(reason, redactedMessage.get(), action, link, since);
     }
 
     /** Returns a problem with a built-in reason and its standard action. */
@@ -96,9 +115,13 @@ public record MemberProblem(String reason, String message, String action, String
 
     /** Returns the first problems of a node: why it is not ready, and then what degrades it. */
     public static List<MemberProblem> in(HealthReport report) {
+        HealthReport redacted = report.redacted();
         return reasons(report).stream()
                 .limit(MAX_PROBLEMS)
-                .map(reason -> of(reason, VerdictExplanation.of(report, reason)))
+                .map(reason -> of(
+                        reason,
+                        VerdictExplanation.of(report, reason),
+                        VerdictExplanation.of(redacted, reason).message()))
                 .toList();
     }
 
@@ -116,12 +139,14 @@ public record MemberProblem(String reason, String message, String action, String
         return reasons;
     }
 
-    private static MemberProblem of(String reason, VerdictExplanation explanation) {
+    private static MemberProblem of(String reason, VerdictExplanation explanation, String redactedMessage) {
         return new MemberProblem(
                 reason,
                 explanation.message(),
                 explanation.action().orElse(""),
-                explanation.link().map(URI::toString).orElse(""));
+                explanation.link().map(URI::toString).orElse(""),
+                Optional.empty(),
+                Optional.of(redactedMessage).filter(text -> !text.equals(explanation.message())));
     }
 
     public void write(JsonWriter json) {
@@ -130,6 +155,12 @@ public record MemberProblem(String reason, String message, String action, String
                 .field("action", action)
                 .field("link", link);
         since.ifPresent(known -> json.field("since", known.time()).field("since_exact", known.exact()));
+    }
+
+    /** Writes the fields for another member. */
+    void writeForRelay(JsonWriter json) {
+        write(json);
+        redactedMessage.ifPresent(text -> json.field("redacted_message", text));
     }
 
     static MemberProblem read(JsonObject json) {
@@ -141,6 +172,7 @@ public record MemberProblem(String reason, String message, String action, String
                 json.optionalString("since") // Older versions omit it.
                         .map(time -> new Since(
                                 Instant.parse(time),
-                                json.optionalBoolean("since_exact").orElse(false))));
+                                json.optionalBoolean("since_exact").orElse(false))),
+                json.optionalString("redacted_message"));
     }
 }

@@ -58,6 +58,11 @@ public record MemberSummary(
         return health == OverallStatus.DEGRADED && checksPass && (shards.isPresent() || namedServe);
     }
 
+    /** Returns this summary without the text of exceptions. */
+    public MemberSummary redacted() {
+        return new MemberSummary(health, message, checksPass, shards, details.map(MemberDetails::redacted));
+    }
+
     /** Returns the JSON document. It lacks the shards if other members would refuse it as too large. */
     public byte[] toJson() {
         byte[] json = toJson(shards);

@@ -69,4 +69,25 @@ public record CheckReport(
     public String reasonCode() {
         return REASON_PREFIX + name;
     }
+
+    /** Tells whether {@link #redacted()} differs from this report. */
+    public boolean hasExceptionText() {
+        return last.isPresent() && last.get().redactedMessage().isPresent();
+    }
+
+    /** Returns this report without the {@linkplain ExceptionText text of an exception}, which includes its stack. */
+    public CheckReport redacted() {
+        return hasExceptionText()
+                ? new CheckReport(
+                        name,
+                        options,
+                        status,
+                        Optional.of(last.orElseThrow().redacted()),
+                        lastSuccess,
+                        age,
+                        List.of(),
+                        totals,
+                        excusedBy)
+                : this;
+    }
 }

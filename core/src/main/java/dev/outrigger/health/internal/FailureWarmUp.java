@@ -117,7 +117,9 @@ public final class FailureWarmUp {
                 code.isPresent() ? result : result.withAction(NAME).withLink(URI.create(NAME)),
                 code,
                 Instant.EPOCH,
-                Duration.ofNanos(1_234_567)); // A fraction of a millisecond, which needs more classes than an integer.
+                Duration.ofNanos(1_234_567), // A fraction of a millisecond, which needs more classes than an integer.
+                code.filter(FailureCode.ERROR::equals)
+                        .map(error -> ExceptionText.redacted(new IllegalStateException())));
     }
 
     private static ShardReport failedShards() {

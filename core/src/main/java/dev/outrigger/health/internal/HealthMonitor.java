@@ -220,6 +220,11 @@ public final class HealthMonitor implements AutoCloseable {
         return transitions.latest();
     }
 
+    /** Returns the same changes as {@link #transitions()}, without the {@linkplain ExceptionText text of exceptions}. */
+    public List<Transition> redactedTransitions() {
+        return transitions.latestRedacted();
+    }
+
     /** Returns the provider of the shard states, if the host has one. */
     public Optional<ShardProvider> shardProvider() {
         return provider;

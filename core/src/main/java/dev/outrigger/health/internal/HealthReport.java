@@ -96,6 +96,40 @@ public record HealthReport(
                 pause);
     }
 
+    /** Tells whether {@link #redacted()} differs from this report. */
+    public boolean hasExceptionText() {
+        for (CheckReport check : checks) {
+            if (check.hasExceptionText()) {
+                return true;
+            }
+        }
+        return shards.hasExceptionText();
+    }
+
+    /** Returns this report without the {@linkplain ExceptionText text of exceptions}. All verdicts stay the same. */
+    public HealthReport redacted() {
+        if (!hasExceptionText()) {
+            return this;
+        }
+        List<CheckReport> redacted = new ArrayList<>();
+        for (CheckReport check : checks) {
+            redacted.add(check.redacted());
+        }
+        return new HealthReport(
+                heartbeat,
+                time,
+                uptime,
+                lifecycle,
+                started,
+                monitor,
+                List.copyOf(redacted),
+                gates,
+                flaws,
+                shards.redacted(),
+                trafficRule,
+                pause);
+    }
+
     private HealthReport with(MonitorState newMonitor, List<CheckReport> newChecks) {
         return new HealthReport(
                 heartbeat,

@@ -314,15 +314,10 @@ final class ScheduledCheck implements CallSchedule {
         // The call may also have ended after its timeout while the monitor thread was asleep.
         late = endedAt - ended.startActiveNanos() > options.timeout().toNanos();
         stack = late ? List.of() : result.stack();
-        CheckOutcome outcome = late ? timedOut("The check gave no result", duration) : outcome(result, duration);
+        CheckOutcome outcome =
+                late ? timedOut("The check gave no result", duration) : CheckOutcome.of(result, duration);
         recordOutcome(ended.isStarted() ? outcome : withoutThread(outcome), result.elapsedNanos(), endedAt);
         return true;
-    }
-
-    private static CheckOutcome outcome(TimedCall.Result<HealthResult> result, Duration duration) {
-        return result.value().isPresent()
-                ? new CheckOutcome(result.value().get(), Optional.empty(), result.endedAt(), duration)
-                : failed(FailureCode.ERROR, result.failure(), result.endedAt(), duration);
     }
 
     private boolean checkTimeout(long now) {
@@ -350,7 +345,8 @@ final class ScheduledCheck implements CallSchedule {
 
     private CheckOutcome timedOut(String problem, Duration duration) {
         String message = problem + " within " + Preconditions.formatDuration(options.timeout()) + ".";
-        return failed(FailureCode.TIMEOUT, message, clock.instant(), duration);
+        return new CheckOutcome(
+                HealthResult.unhealthy(message), Optional.of(FailureCode.TIMEOUT), clock.instant(), duration);
     }
 
     /** Sets the action for a call that got no thread. The usual actions are about the code of the check, which has not run. */
@@ -360,10 +356,6 @@ final class ScheduledCheck implements CallSchedule {
                         "Take a thread dump with jstack to see what occupies the threads. Check the process's limits"
                                 + " for threads and memory, and the size of the executor if the host supplies one for checks.");
         return new CheckOutcome(result, outcome.code(), outcome.time(), outcome.duration());
-    }
-
-    private static CheckOutcome failed(FailureCode code, String message, Instant time, Duration duration) {
-        return new CheckOutcome(HealthResult.unhealthy(message), Optional.of(code), time, duration);
     }
 
     private void recordOutcome(CheckOutcome outcome, long elapsedNanos, long activeNanos) {

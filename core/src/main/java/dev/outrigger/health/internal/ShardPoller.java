@@ -286,7 +286,7 @@ final class ShardPoller implements CallSchedule {
             fault = inTime ? null : fault;
         } else {
             changed = true;
-            fail(ShardPollFailure.Kind.FAILED, result.failure());
+            fail(new ShardPollFailure(ShardPollFailure.Kind.FAILED, result.failure(), result.redactedFailure()));
         }
         if (duration >= TIMEOUT) {
             lateAt = result.activeNanos();
@@ -305,12 +305,13 @@ final class ShardPoller implements CallSchedule {
             return false;
         }
         overdue = true;
-        fail(ShardPollFailure.Kind.HUNG, "no answer within " + TimeUnit.NANOSECONDS.toSeconds(timeout) + "s");
+        fail(new ShardPollFailure(
+                ShardPollFailure.Kind.HUNG, "no answer within " + TimeUnit.NANOSECONDS.toSeconds(timeout) + "s"));
         return true;
     }
 
-    private void fail(ShardPollFailure.Kind kind, String message) {
-        fault = new ShardPollFailure(kind, message);
+    private void fail(ShardPollFailure failure) {
+        fault = failure;
         failures++;
     }
 

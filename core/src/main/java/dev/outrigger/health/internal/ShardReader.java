@@ -64,7 +64,7 @@ public final class ShardReader implements ShardVisitor, NamedShardListener {
     private boolean visit(ShardProvider provider) throws Exception {
         provider.visitShards(this);
         if (hasEntry && !hasStatus && !stopped) { // Such a host knows nothing about its shards.
-            throw new IllegalStateException("it reports shards, but none of them with a status.");
+            throw new ExceptionText.UnusableReportException("it reports shards, but none of them with a status.");
         }
         return !disordered;
     }

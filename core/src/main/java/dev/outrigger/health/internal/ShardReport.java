@@ -63,4 +63,28 @@ public record ShardReport(
     public boolean isHung() {
         return fault.map(value -> value.kind() == ShardPollFailure.Kind.HUNG).orElse(false);
     }
+
+    boolean hasExceptionText() {
+        return fault.isPresent() && fault.get().redactedMessage().isPresent();
+    }
+
+    ShardReport redacted() {
+        if (!hasExceptionText()) {
+            return this;
+        }
+        ShardPollFailure failure = fault.orElseThrow();
+        ShardPollFailure redacted =
+                new ShardPollFailure(failure.kind(), failure.redactedMessage().orElseThrow());
+        return new ShardReport(
+                counts,
+                named,
+                atFault,
+                recovery,
+                ruleHolds,
+                allowTraffic,
+                expired,
+                Optional.of(redacted),
+                failures,
+                singleNode);
+    }
 }

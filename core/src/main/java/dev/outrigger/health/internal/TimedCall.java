@@ -54,10 +54,15 @@ final class TimedCall<T> implements Runnable {
         this.startActiveNanos = clock.activeNanos();
     }
 
-    /** The end of a call: a value, or the message of the exception that it threw, and its stack. */
+    /**
+     * The end of a call: a value, or the message of the exception that it threw, and its stack.
+     *
+     * @param redactedFailure what stands for the failure if that is the {@linkplain ExceptionText text of an exception}
+     */
     record Result<T>(
             Optional<T> value,
             String failure,
+            Optional<String> redactedFailure,
             List<String> stack,
             Instant endedAt,
             long elapsedNanos,
@@ -81,7 +86,7 @@ final class TimedCall<T> implements Runnable {
             String failure = refused instanceof OutOfMemoryError
                     ? "No thread could be started for the call, because the process lacks memory or has too many threads."
                     : "No thread could be started for the call, because its executor is full or shut down.";
-            result = newResult(Optional.empty(), failure, List.of());
+            result = newResult(Optional.empty(), failure, Optional.empty(), List.of());
             onEnd.run();
         }
         submitted = true;
@@ -150,7 +155,7 @@ final class TimedCall<T> implements Runnable {
     private Result<T> invoke() {
         try {
             Optional<T> value = Optional.ofNullable(call.call());
-            return newResult(value, "The check returned null instead of a result.", List.of());
+            return newResult(value, "The check returned null instead of a result.", Optional.empty(), List.of());
         } catch (Throwable thrown) {
             paused = thrown instanceof HostCalls.PausedException;
             return failed(thrown);
@@ -161,15 +166,20 @@ final class TimedCall<T> implements Runnable {
     private Result<T> failed(Throwable thrown) {
         while (true) {
             try {
-                return newResult(Optional.empty(), describe(thrown), stackOf(thrown));
+                String failure = describe(thrown);
+                String redacted = thrown instanceof ExceptionText.UnusableReportException
+                        ? failure
+                        : ExceptionText.redacted(thrown);
+                return newResult(Optional.empty(), failure, Optional.of(redacted), stackOf(thrown));
             } catch (OutOfMemoryError e) {
                 LockSupport.parkNanos(RETRY_DELAY);
             }
         }
     }
 
-    private Result<T> newResult(Optional<T> value, String failure, List<String> stack) {
-        return new Result<>(value, failure, stack, clock.instant(), clock.elapsedNanos(), clock.activeNanos());
+    private Result<T> newResult(Optional<T> value, String failure, Optional<String> redacted, List<String> stack) {
+        return new Result<>(
+                value, failure, redacted, stack, clock.instant(), clock.elapsedNanos(), clock.activeNanos());
     }
 
     /**

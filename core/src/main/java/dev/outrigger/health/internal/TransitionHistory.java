@@ -23,13 +23,19 @@ final class TransitionHistory {
     static final int MAX_ENTRIES = 64;
 
     /** Guarded by itself. */
-    private final Deque<Transition> entries = new ArrayDeque<>();
+    private final Deque<Entry> entries = new ArrayDeque<>();
+
+    private record Entry(Transition full, Transition redacted) {}
 
     /** Records the changes between two reports, and returns them. */
     List<Transition> recordChanges(HealthReport before, HealthReport after) {
         List<Transition> found = changesBetween(before, after);
+        List<Transition> redacted =
+                !found.isEmpty() && after.hasExceptionText() ? changesBetween(before, after.redacted()) : found;
         synchronized (entries) {
-            entries.addAll(found);
+            for (int i = 0; i < found.size(); i++) {
+                entries.add(new Entry(found.get(i), redacted.get(i)));
+            }
             while (entries.size() > MAX_ENTRIES) {
                 entries.removeFirst();
             }
@@ -39,7 +45,13 @@ final class TransitionHistory {
 
     List<Transition> latest() {
         synchronized (entries) {
-            return List.copyOf(entries);
+            return entries.stream().map(Entry::full).toList();
+        }
+    }
+
+    List<Transition> latestRedacted() {
+        synchronized (entries) {
+            return entries.stream().map(Entry::redacted).toList();
         }
     }
 

@@ -48,7 +48,7 @@ public final class TransitionsRoute {
     public static Route of(HealthMonitor monitor) {
         return OptionalRoute.ADMIN_TRANSITIONS.draft().describedBy(OPERATION).handledBy(request -> {
             request.notes().periodic(); // The status page asks.
-            return respond(monitor.transitions());
+            return respond(request.canSeeExceptions() ? monitor.transitions() : monitor.redactedTransitions());
         });
     }
 

@@ -37,7 +37,13 @@ public final class ConnectivityRoute {
         return Response.json(
                 200,
                 JsonWriter.object(json -> json.field("status", status(all))
-                        .objects("clients", all, (fields, report) -> write(fields, report, request.canSeeDetails()))));
+                        .objects(
+                                "clients",
+                                all,
+                                (fields, report) -> write(
+                                        fields,
+                                        request.canSeeExceptions() ? report : report.redacted(),
+                                        request.canSeeDetails()))));
     }
 
     private static String status(List<ConnectivityReport> all) {

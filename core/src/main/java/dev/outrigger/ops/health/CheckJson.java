@@ -109,7 +109,7 @@ final class CheckJson {
                 .field("kind", check.options().kind().label())
                 .field("scope", check.options().scope().label())
                 .field("critical", check.options().critical());
-        boolean full = detailLevel == DetailLevel.FULL;
+        boolean full = detailLevel.showsDetails();
         CheckOutcome last = check.last().orElse(null);
         FailureCode code = last == null ? null : last.code().orElse(null);
         json.field("message", full && last != null ? last.result().message().orElse(null) : null)

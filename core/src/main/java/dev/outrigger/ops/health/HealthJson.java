@@ -72,10 +72,10 @@ class HealthJson {
             writeChecks(json, report, detailLevel);
             json.strings("warnings", warnings);
             // The problems are left out in the first second: nobody needs them yet, and they would slow down the start.
-            if (detailLevel == DetailLevel.FULL
+            if (detailLevel.showsDetails()
                     && !report.isReady()
                     && report.uptime().toSeconds() > 0) {
-                writeProblems(json, report);
+                writeProblems(json, detailLevel.view(report));
             }
         });
     }
@@ -110,7 +110,7 @@ class HealthJson {
     byte[] check(CheckReport check, boolean ok, DetailLevel detailLevel) {
         return JsonWriter.object(json -> {
             json.field("name", check.name());
-            CheckJson.write(json, check, ok, detailLevel);
+            CheckJson.write(json, detailLevel.view(check), ok, detailLevel);
         });
     }
 
@@ -126,7 +126,7 @@ class HealthJson {
 
     private static void writeChecks(JsonWriter json, HealthReport report, DetailLevel detailLevel) {
         json.object("checks", checks -> {
-            for (CheckReport check : report.checks()) {
+            for (CheckReport check : detailLevel.view(report).checks()) {
                 checks.object(
                         check.name(),
                         fields -> CheckJson.write(fields, check, check.status().isPassing(), detailLevel));

@@ -40,8 +40,8 @@ final class HealthText {
                         .append(reason)
                         .append(" failed: ")
                         .append(
-                                detailLevel == DetailLevel.FULL
-                                        ? oneLine(VerdictExplanation.of(report, reason)
+                                detailLevel.showsDetails()
+                                        ? oneLine(VerdictExplanation.of(detailLevel.view(report), reason)
                                                 .text())
                                         : WITHHELD)
                         .append('\n'));
@@ -78,7 +78,8 @@ final class HealthText {
     private static String reason(CheckReport check, DetailLevel detailLevel) {
         return switch (detailLevel) {
             case SUMMARY -> WITHHELD;
-            case FULL -> oneLine(VerdictExplanation.of(check).text());
+            case REDACTED, FULL ->
+                oneLine(VerdictExplanation.of(detailLevel.view(check)).text());
         };
     }
 

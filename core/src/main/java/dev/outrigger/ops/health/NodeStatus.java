@@ -34,6 +34,7 @@ public final class NodeStatus {
     final Optional<Headline> headline;
 
     private final Sources sources;
+    private final DetailLevel detailLevel;
     private final boolean leaveHasFailed;
     private final String clusterMessage;
 
@@ -59,9 +60,10 @@ public final class NodeStatus {
     /** A notice at the top of the status. It names the status line that explains it and the check that reports it too. It affects no probe. */
     record Headline(String text, String line, Optional<String> check) {}
 
-    NodeStatus(Sources sources) {
+    NodeStatus(Sources sources, DetailLevel detailLevel) {
+        this.detailLevel = detailLevel;
         this.sources = sources;
-        this.report = sources.report().get();
+        this.report = detailLevel.view(sources.report().get());
         this.cluster = sources.cluster().get();
         this.leaveHasFailed = sources.leaveHasFailed().getAsBoolean();
         this.ownHealth = NodeHealthSummary.of(report);
@@ -89,6 +91,7 @@ public final class NodeStatus {
                 NodeHealthSummary.class,
                 OverallStatus.class,
                 PreviousRun.class,
+                LivenessFailure.class,
                 ShardCondition.class,
                 ShardCountsJson.class,
                 StatusProblems.class));
@@ -116,8 +119,11 @@ public final class NodeStatus {
     }
 
     List<StatusProblems.Entry> problems() {
-        return StatusProblems.of(
+        List<StatusProblems.Entry> all = StatusProblems.of(
                 sources.times().own(report), report, sources.node().nodeId(), cluster, leaveHasFailed);
+        return detailLevel == DetailLevel.FULL
+                ? all
+                : all.stream().map(StatusProblems.Entry::redacted).toList();
     }
 
     /** Returns the headline, then what is wrong on this node, and then what is wrong on other members. */

@@ -1,7 +1,5 @@
 package dev.outrigger.ops.health;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import java.time.Instant;
@@ -30,12 +28,13 @@ public record PreviousRun(End ended, Optional<Instant> at, Optional<String> last
         }
     }
 
-    void write(JsonWriter json) {
+    void write(JsonWriter json, DetailLevel detailLevel) {
         json.field("ended", ended.label())
                 .field("at", at.orElse(null))
-                .encodedField(
+                .optionalObject(
                         "last_liveness_failure",
-                        lastLivenessFailure.orElse("null").getBytes(UTF_8));
+                        lastLivenessFailure,
+                        (fields, line) -> new LivenessFailure(line).write(fields, detailLevel));
     }
 
     static JsonSchema schema() {

@@ -22,9 +22,12 @@ record ProbeHandler(Probe probe, ProbeResponseCache responseCache, LongPolls lon
 
     @Override
     public Response handle(Request request) {
-        ProbeQuery query = ProbeQuery.of(request, probe.listsShards());
-        ProbeResponses responses = responseCache.latestForProbe(query.detailLevel());
         Optional<Duration> wait = requestedWait(request);
+        // A long poll is answered from a later report, which may have an exception.
+        DetailLevel detailLevel = DetailLevel.of(
+                request, wait.isPresent() || responseCache.latest().hasExceptionText());
+        ProbeQuery query = ProbeQuery.of(request, detailLevel, probe.listsShards());
+        ProbeResponses responses = responseCache.latestForProbe(detailLevel);
         // OPTIONS asks for the methods of the path, not for its verdict. A verdict over selected checks has no ETag.
         boolean mayWait = wait.isPresent() && request.method() != Method.OPTIONS;
         if (mayWait && query.checks().isAll() && matchesETag(request, probe.etag(responses))) {

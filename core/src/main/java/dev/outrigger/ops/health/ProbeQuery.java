@@ -37,19 +37,22 @@ record ProbeQuery(
         boolean degradedAs429) {
 
     private static final ProbeQuery DEFAULT_SUMMARY = defaultFor(DetailLevel.SUMMARY);
+    private static final ProbeQuery DEFAULT_REDACTED = defaultFor(DetailLevel.REDACTED);
     private static final ProbeQuery DEFAULT_FULL = defaultFor(DetailLevel.FULL);
 
     /**
      * @param listsShards whether the probe supports the page parameters; other probes ignore them
      * @throws dev.outrigger.http.ProblemException with 400 if a page parameter is not valid
      */
-    static ProbeQuery of(Request request, boolean listsShards) {
-        DetailLevel detailLevel = DetailLevel.of(request);
+    static ProbeQuery of(Request request, DetailLevel detailLevel, boolean listsShards) {
         boolean headersOnly = request.method() != Method.GET;
         boolean hidesShards = listsShards && request instanceof ServerRequest proxied && proxied.followsProxyHeader();
         if (request.query().isEmpty() && !headersOnly && !hidesShards) {
             // Nearly all probes take this path, so it allocates nothing.
-            return detailLevel == DetailLevel.FULL ? DEFAULT_FULL : DEFAULT_SUMMARY;
+            if (detailLevel == DetailLevel.SUMMARY) {
+                return DEFAULT_SUMMARY;
+            }
+            return detailLevel == DetailLevel.FULL ? DEFAULT_FULL : DEFAULT_REDACTED;
         }
         Query query = request.query();
         return new ProbeQuery(

@@ -12,12 +12,14 @@ import java.util.List;
  * /health/quick} is reused from the previous report if it has not changed, so that the transport does not encode it
  * again.
  *
+ * @param full the same object as {@code redacted} if the report has no text of an exception, so that it is encoded once
  * @param large whether the report is too large to be encoded on the event loop
  */
 record ProbeResponses(
         HealthReport report,
         ETags etags,
         DetailLevelResponses summary,
+        DetailLevelResponses redacted,
         DetailLevelResponses full,
         CompleteResponse quick,
         CompleteResponse startup,
@@ -27,11 +29,15 @@ record ProbeResponses(
     record ETags(VerdictETag health, VerdictETag ready, VerdictETag quick, VerdictETag startup) {}
 
     private static ProbeResponses of(HealthReport report, HealthJson healthJson, ETags tags, CompleteResponse quick) {
+        DetailLevelResponses redacted = new DetailLevelResponses(report, healthJson, DetailLevel.REDACTED, tags);
         return new ProbeResponses(
                 report,
                 tags,
                 new DetailLevelResponses(report, healthJson, DetailLevel.SUMMARY, tags),
-                new DetailLevelResponses(report, healthJson, DetailLevel.FULL, tags),
+                redacted,
+                report.hasExceptionText()
+                        ? new DetailLevelResponses(report, healthJson, DetailLevel.FULL, tags)
+                        : redacted,
                 quick,
                 Response.json(report.started() ? 200 : 503, healthJson.startup(report))
                         .withHeader("ETag", tags.startup().headerValue()),
@@ -68,9 +74,10 @@ record ProbeResponses(
                 && newReport.isReady()
                 && report.takesTraffic() == newReport.takesTraffic()
                 && healthVerdict(report).equals(healthVerdict(newReport))
+                && hasExceptionText() == newReport.hasExceptionText()
                 && !ReportSize.isLarge(newReport);
         return same
-                ? new ProbeResponses(newReport, etags, summary, full, quick, startup, false)
+                ? new ProbeResponses(newReport, etags, summary, redacted, full, quick, startup, false)
                 : next(newReport, healthJson);
     }
 
@@ -86,6 +93,7 @@ record ProbeResponses(
                 report.withMonitor(state),
                 new ETags(health.etags.health(), dead.etags.ready(), dead.etags.quick(), etags.startup()),
                 health.summary.withReadyOf(dead.summary),
+                health.redacted.withReadyOf(dead.redacted),
                 health.full.withReadyOf(dead.full),
                 dead.quick,
                 startup,
@@ -94,14 +102,21 @@ record ProbeResponses(
 
     /** Returns these responses with their report at a later uptime. Encodes nothing. */
     ProbeResponses at(Duration uptime) {
-        return new ProbeResponses(report.at(uptime), etags, summary, full, quick, startup, large);
+        return new ProbeResponses(report.at(uptime), etags, summary, redacted, full, quick, startup, large);
     }
 
     DetailLevelResponses at(DetailLevel detailLevel) {
         return switch (detailLevel) {
             case SUMMARY -> summary;
+            case REDACTED -> redacted;
             case FULL -> full;
         };
+    }
+
+    /** Tells whether the responses may differ between readers who see exceptions and those who do not. */
+    @SuppressWarnings("ReferenceEquality") // Each probe asks, so it does not search the report.
+    boolean hasExceptionText() {
+        return full != redacted;
     }
 
     private static CompleteResponse quick(HealthReport report, VerdictETag tag) {

@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -98,8 +97,7 @@ public final class RunFile implements AutoCloseable {
     public void update(HealthReport report, HealthJson json, Instant now) throws IOException {
         writeFirstLine(End.KILLED, now); // What is true if nothing is written after it.
         if (live && !report.isLive()) {
-            writeFailure(JsonWriter.object(failure ->
-                    failure.field("at", now).encodedField("report", json.ready(report, DetailLevel.FULL, List.of()))));
+            writeFailure(LivenessFailure.encode(report, json, now));
             channel.force(false);
         }
         live = report.isLive();
@@ -143,7 +141,8 @@ public final class RunFile implements AutoCloseable {
         if (line.isEmpty()) {
             return Optional.empty();
         }
-        JsonReader.object(line.getBytes(UTF_8), BYTES, Set.of("report"));
+        // A damaged record is noticed now, so that it cannot fail the requests that show it.
+        JsonWriter.object(json -> new LivenessFailure(line).write(json, DetailLevel.REDACTED));
         return Optional.of(line);
     }
 

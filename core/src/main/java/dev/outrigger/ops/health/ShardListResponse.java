@@ -151,7 +151,7 @@ record ShardListResponse(
             }
             copiedShards++;
             int start = shards.start(position);
-            int withheld = detailLevel == DetailLevel.FULL ? 0 : shards.reasonLength(position);
+            int withheld = detailLevel.showsDetails() ? 0 : shards.reasonLength(position);
             piece.put(shards.bytes(), start, shards.end(position) - 1 - withheld - start)
                     .put((byte) '}');
         }

@@ -39,6 +39,10 @@ final class StatusProblems {
             return member.orElse("") + " " + (isAbsence() ? "away" : problem.reason());
         }
 
+        Entry redacted() {
+            return new Entry(member, problem.redacted(), fault);
+        }
+
         /** Tells whether the problem is that the member is away. */
         boolean isAbsence() {
             return Stream.of(BuiltInProblem.NO_ANSWER, BuiltInProblem.UNREACHABLE, BuiltInProblem.DOWN)

@@ -63,7 +63,8 @@ public final class StatusRoute implements Handler {
     @Override
     public Response handle(Request request) {
         request.notes().periodic(); // The status page asks every two seconds.
-        return Response.json(200, JsonWriter.object(json -> write(json, new NodeStatus(sources), request)));
+        return Response.json(
+                200, JsonWriter.object(json -> write(json, new NodeStatus(sources, DetailLevel.of(request)), request)));
     }
 
     private void write(JsonWriter json, NodeStatus status, Request request) {
@@ -90,7 +91,9 @@ public final class StatusRoute implements Handler {
         status.headline.ifPresent(first -> json.field("headline", first.text()));
         if (request.canSeeDetails()) {
             json.objects("problems", problems, this::writeProblem);
-            node.previousRun().ifPresent(run -> json.object("previous_run", run::write));
+            node.previousRun()
+                    .ifPresent(
+                            run -> json.object("previous_run", fields -> run.write(fields, DetailLevel.of(request))));
         }
         ShardCountsJson.write(json, report);
         json.field("short_message", status.shortMessage(problems))

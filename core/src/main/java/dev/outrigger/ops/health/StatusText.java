@@ -82,11 +82,11 @@ public final class StatusText implements Handler {
 
     @Override
     public Response handle(Request request) {
-        NodeStatus status = new NodeStatus(sources);
+        NodeStatus status = new NodeStatus(sources, DetailLevel.of(request));
         Table table = new Table();
         switch (DetailLevel.of(request)) {
             case SUMMARY -> addSummary(table, status);
-            case FULL -> addAll(table, status);
+            case REDACTED, FULL -> addAll(table, status);
         }
         return Response.text(200, table.toString());
     }
@@ -171,7 +171,7 @@ public final class StatusText implements Handler {
 
     private void addNode(Table table, HealthReport report, DetailLevel detailLevel) {
         String maintenance = report.maintenanceReason()
-                .map(reason -> ", in maintenance" + (detailLevel == DetailLevel.FULL ? ": " + reason : ""))
+                .map(reason -> ", in maintenance" + (detailLevel.showsDetails() ? ": " + reason : ""))
                 .orElse("");
         table.add(
                 "node",
@@ -180,7 +180,7 @@ public final class StatusText implements Handler {
         if (!report.takesTraffic()) {
             String why = switch (detailLevel) {
                 case SUMMARY -> String.join(", ", report.trafficReasons());
-                case FULL -> VerdictExplanation.refusesTraffic(report);
+                case REDACTED, FULL -> VerdictExplanation.refusesTraffic(report);
             };
             table.add("", pathPrefix + "/health/quick answers 503: " + why);
         }
@@ -239,7 +239,7 @@ public final class StatusText implements Handler {
         return check.name() + " is " + check.status().label()
                 + switch (detailLevel) {
                     case SUMMARY -> "";
-                    case FULL -> ": " + VerdictExplanation.of(check).message();
+                    case REDACTED, FULL -> ": " + VerdictExplanation.of(check).message();
                 };
     }
 

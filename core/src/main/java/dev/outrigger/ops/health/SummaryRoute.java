@@ -64,7 +64,15 @@ public final class SummaryRoute implements Handler {
         this.nanoTime = nanoTime;
     }
 
-    private record Published(long number, MemberSummary summary, String etag, CompleteResponse response, long nanos) {}
+    private record Published(long number, MemberSummary summary, Encoded full, Encoded redacted, long nanos) {}
+
+    private record Encoded(String etag, CompleteResponse response) {
+
+        static Encoded of(MemberSummary summary, String version) {
+            String etag = "\"" + version + "\"";
+            return new Encoded(etag, Response.json(200, summary.toJson()).withHeader("ETag", etag));
+        }
+    }
 
     /**
      * Returns the handler, and subscribes it to the reports of a monitor.
@@ -104,13 +112,14 @@ public final class SummaryRoute implements Handler {
                 health.status(), health.message(), checksPass, shards.latest(report), Optional.of(details(report)));
         Published before = latest;
         if (before != null && before.summary().equals(summary)) {
-            latest = new Published(before.number(), summary, before.etag(), before.response(), nanoTime.getAsLong());
+            latest = new Published(before.number(), summary, before.full(), before.redacted(), nanoTime.getAsLong());
             return;
         }
         long number = before == null ? 0 : before.number() + 1;
-        String etag = "\"" + process + "-" + number + "\"";
-        CompleteResponse response = Response.json(200, summary.toJson()).withHeader("ETag", etag);
-        latest = new Published(number, summary, etag, response, nanoTime.getAsLong());
+        String version = process + "-" + number;
+        Encoded full = Encoded.of(summary, version);
+        Encoded redacted = report.hasExceptionText() ? Encoded.of(summary.redacted(), version + "-redacted") : full;
+        latest = new Published(number, summary, full, redacted, nanoTime.getAsLong());
     }
 
     private MemberDetails details(HealthReport report) {
@@ -138,8 +147,9 @@ public final class SummaryRoute implements Handler {
                             1)
                     .asException();
         }
-        return request.header("If-None-Match").filter(current.etag()::equals).isPresent()
-                ? Response.empty(304).withHeader("ETag", current.etag())
-                : current.response();
+        Encoded shown = request.canSeeExceptions() ? current.full() : current.redacted();
+        return request.header("If-None-Match").filter(shown.etag()::equals).isPresent()
+                ? Response.empty(304).withHeader("ETag", shown.etag())
+                : shown.response();
     }
 }

@@ -138,7 +138,9 @@ class ShardPollerTest {
         monitor.advanceAndRun(Duration.ofSeconds(15));
         assertThat(monitor.report().shards().counts()).contains(new ShardCounts(1_024, 3, 1, 1, 1, 0));
         assertThat(monitor.report().shards().fault())
-                .contains(new ShardPollFailure(ShardPollFailure.Kind.FAILED, "no quorum"));
+                .get()
+                .extracting(ShardPollFailure::kind, ShardPollFailure::message)
+                .containsExactly(ShardPollFailure.Kind.FAILED, "no quorum");
         assertThat(monitor.report().shards().failures()).isEqualTo(15);
         assertThat(monitor.report().warnings()).containsExactly("shards: the provider failed");
 
@@ -353,7 +355,9 @@ class ShardPollerTest {
         monitor.runDueChecks();
 
         assertThat(monitor.report().shards().fault())
-                .contains(new ShardPollFailure(ShardPollFailure.Kind.FAILED, "IllegalStateException: rule"));
+                .get()
+                .extracting(ShardPollFailure::kind, ShardPollFailure::message)
+                .containsExactly(ShardPollFailure.Kind.FAILED, "IllegalStateException: rule");
     }
 
     @Test
@@ -541,7 +545,9 @@ class ShardPollerTest {
         monitor.runDueChecks();
 
         assertThat(monitor.report().shards().fault())
-                .contains(new ShardPollFailure(ShardPollFailure.Kind.FAILED, message));
+                .get()
+                .extracting(ShardPollFailure::kind, ShardPollFailure::message)
+                .containsExactly(ShardPollFailure.Kind.FAILED, message);
         assertThat(monitor.report().shards().counts()).isEmpty();
         assertThat(monitor.report().reasons()).containsExactly("shards");
     }

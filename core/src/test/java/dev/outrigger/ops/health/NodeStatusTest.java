@@ -123,15 +123,18 @@ class NodeStatusTest {
     private NodeStatus status() {
         ManualMonitor monitor = new ManualMonitor(builder);
         monitor.runDueChecks();
-        return new NodeStatus(new NodeStatus.Sources(
-                new StatusText.Node("n1", "1.2", ""),
-                names,
-                Map.of(
-                        "note",
-                        new LibraryRegistrar.Line(() -> "Restore a backup.", () -> headline, Optional.of("disk"))),
-                monitor::report,
-                () -> Optional.of(new ClusterHealth(2, "n1", notWell, missing, reduced, Map.of(), List.of())),
-                ProblemTimes.of(monitor.healthMonitor, monitor.clock),
-                () -> false));
+        return new NodeStatus(
+                new NodeStatus.Sources(
+                        new StatusText.Node("n1", "1.2", ""),
+                        names,
+                        Map.of(
+                                "note",
+                                new LibraryRegistrar.Line(
+                                        () -> "Restore a backup.", () -> headline, Optional.of("disk"))),
+                        monitor::report,
+                        () -> Optional.of(new ClusterHealth(2, "n1", notWell, missing, reduced, Map.of(), List.of())),
+                        ProblemTimes.of(monitor.healthMonitor, monitor.clock),
+                        () -> false),
+                DetailLevel.FULL);
     }
 }

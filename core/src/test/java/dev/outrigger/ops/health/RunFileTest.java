@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
+import dev.outrigger.health.internal.ExceptionText;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.ManualMonitor;
 import dev.outrigger.health.internal.SwitchableCheck;
+import dev.outrigger.json.JsonWriter;
 import dev.outrigger.ops.health.PreviousRun.End;
 import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -71,6 +74,28 @@ class RunFileTest {
                 .contains("disk is read-only")
                 .doesNotContain("old");
         assertThat(previous().orElseThrow().lastLivenessFailure()).isEmpty();
+    }
+
+    @Test
+    void aRecordThatDoesNotSayWhichMessagesAreExceptionsShowsThemOnlyInFull() throws IOException {
+        String failure = """
+                {"at":"2026-03-01T03:00:00.000Z","report":{"ok":false,"checks":{\
+                "db":{"message":"password=x","duration_ms":0.4,"details":{"stack":["E: password=x"]},"code":"error"},\
+                "disk":{"message":"late","details":{"stack":["read"]},"code":"timeout"}},\
+                "problems":[{"reason":"shards","message":"password=x"},{"reason":"gate:log","message":"replays"}]}}""";
+        Files.writeString(
+                directory.resolve(RunFile.NAME), "{\"ended\":\"killed\",\"at\":\"" + LATER + "\"}\n" + failure);
+        PreviousRun run = previous().orElseThrow();
+
+        assertThat(shown(run, DetailLevel.FULL)).contains(failure);
+        String note = "This may be an exception (" + ExceptionText.ELSEWHERE + ")";
+        assertThat(shown(run, DetailLevel.REDACTED))
+                .contains(
+                        failure.replace("{\"stack\":[\"E: password=x\"]}", "{}").replace("password=x", note));
+    }
+
+    private static String shown(PreviousRun run, DetailLevel detailLevel) {
+        return new String(JsonWriter.object(json -> run.write(json, detailLevel)), StandardCharsets.UTF_8);
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.outrigger.cluster.internal.ShardIdSet;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.internal.BuiltInProblem;
+import dev.outrigger.health.internal.ExceptionText;
 import dev.outrigger.health.internal.FakeShardProvider;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthReport;
@@ -67,7 +68,10 @@ class StatusProblemsTest {
                             "shards",
                             message + "the shard provider fails: disk is read-only",
                             BuiltInProblem.SHARD_PROVIDER.action(),
-                            ""));
+                            "",
+                            Optional.empty(),
+                            Optional.of("the shard provider fails: "
+                                    + ExceptionText.redacted(new IllegalStateException()))));
         }
     }
 

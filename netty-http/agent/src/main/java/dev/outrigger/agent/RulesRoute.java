@@ -34,7 +34,7 @@ final class RulesRoute implements Handler {
                         .requiredQuery(PARAMETER, JsonSchema.string(), "A pattern of MBeans, such as java.lang:*.")
                         .responses(200, "The texts, the rules and the series.", Response.TEXT, JsonSchema.string())
                         .error(400, "The pattern is missing or malformed.")
-                        .error(403, "The request has no token, and an unknown name in Host."))
+                        .error(403, "The request has no token, and is not local or has an unknown name in Host."))
                 .handledBy(new RulesRoute(rules, settings));
     }
 
@@ -44,6 +44,12 @@ final class RulesRoute implements Handler {
             throw Problem.of(
                             403,
                             "The rules are not shown under this host name. Use localhost, or add the name to host-names.")
+                    .asException();
+        }
+        if (!request.canSeeExceptions()) {
+            throw Problem.of(
+                            403,
+                            "The rules are shown only to local or authenticated clients, because the text has values and exceptions of MBeans. Send the request on the node itself, or set token-file.")
                     .asException();
         }
         try {
