@@ -60,7 +60,8 @@ final class LocalClientTest {
                 "false | 127.0.0.1 | Forwarded: for=_hidden",
                 "false | 127.0.0.1 | Forwarded: for=127.0.0.1;host=\"open, for=192.0.2.7"
             })
-    void theAddressAndTheHeadersDecideWhetherOrNotTheProxyIsTrusted(boolean local, String source, String header) {
+    void theAddressAndTheHeadersDecideWhetherOrNotTheProxyIsTrusted(boolean local, String source, String header)
+            throws InterruptedException {
         try (OpsSidecar plain = start(builder());
                 OpsSidecar trusting = start(builder().trustedProxies("127.0.0.2"))) {
             assertRights(local, request -> send(plain, source, request, header));
@@ -69,7 +70,7 @@ final class LocalClientTest {
     }
 
     @Test
-    void aTrustedProxyOnLoopbackDoesNotMakeItsClientsLocal() {
+    void aTrustedProxyOnLoopbackDoesNotMakeItsClientsLocal() throws InterruptedException {
         try (OpsSidecar sidecar = start(builder().trustedProxies("127.0.0.1"))) {
             assertRights(false, request -> send(sidecar, "127.0.0.1", request, REMOTE));
         }
@@ -77,7 +78,7 @@ final class LocalClientTest {
 
     /** That is how members on one machine call each other. */
     @Test
-    void aClientOfAnotherLoopbackAddressIsLocal() {
+    void aClientOfAnotherLoopbackAddressIsLocal() throws InterruptedException {
         try (OpsSidecar sidecar = start(builder().listen("127.0.0.3", 0));
                 RawClient client = new RawClient(sidecar.address(), 65_536)) {
             assertThat(client.send(request("POST /write", "Accept: */*")).readToEnd())
@@ -86,7 +87,7 @@ final class LocalClientTest {
     }
 
     @Test
-    void aClientOfAUnixSocketIsLocalUnlessItIsAProxy() {
+    void aClientOfAUnixSocketIsLocalUnlessItIsAProxy() throws InterruptedException {
         Path socket = directory.resolve("ops.sock");
         try (OpsSidecar sidecar = start(builder().listener(Listener.onUnixSocket(socket)))) {
             assertThat(sidecar.addresses()).hasSize(2);
@@ -96,7 +97,7 @@ final class LocalClientTest {
     }
 
     @Test
-    void insecureWritesLetEverybodyWriteButShowNoException() {
+    void insecureWritesLetEverybodyWriteButShowNoException() throws InterruptedException {
         try (OpsSidecar sidecar = start(builder().insecureWrites())) {
             assertThat(send(sidecar, "127.0.0.2", "POST /write", REMOTE)).endsWith("written");
             assertThat(send(sidecar, "127.0.0.2", "GET /api/v1/status", REMOTE))
@@ -106,7 +107,7 @@ final class LocalClientTest {
     }
 
     @Test
-    void aTokenCountsFromAnywhereAndBeingLocalThenCountsForNothing() {
+    void aTokenCountsFromAnywhereAndBeingLocalThenCountsForNothing() throws InterruptedException {
         try (OpsSidecar sidecar = start(builder()
                 .auth(BearerAuth.of("test", "token", Permission.WRITE))
                 .enable(OptionalRoute.ADMIN_TRANSITIONS)
@@ -119,7 +120,7 @@ final class LocalClientTest {
     }
 
     @Test
-    void aVerifiedCertificateCountsAsAuthentication() throws IOException {
+    void aVerifiedCertificateCountsAsAuthentication() throws IOException, InterruptedException {
         TestCertificates certificates = TestCertificates.get();
         Tls tls = Tls.pem(
                         Files.writeString(directory.resolve("tls.crt"), certificates.chain("server")),
@@ -141,7 +142,7 @@ final class LocalClientTest {
     }
 
     @Test
-    void anExceptionThatKeepsTheVerdictReachesOnlyLocalProbes() {
+    void anExceptionThatKeepsTheVerdictReachesOnlyLocalProbes() throws InterruptedException {
         failing = false;
         try (OpsSidecar sidecar = start(builder(CheckOptions.readiness().nonCritical()))) {
             assertThat(send(sidecar, "127.0.0.1", "GET /ready", "Accept: */*")).contains("\"message\":\"no pool\"");
@@ -187,7 +188,7 @@ final class LocalClientTest {
                 .route(Route.writing(Method.POST, "/write").handledBy(request -> Response.text(200, "written")));
     }
 
-    private static OpsSidecar start(OpsSidecarBuilder builder) {
+    private static OpsSidecar start(OpsSidecarBuilder builder) throws InterruptedException {
         OpsSidecar sidecar = builder.start();
         sidecar.runChecks();
         return sidecar;

@@ -70,7 +70,7 @@ class StatusProblemsTest {
                             BuiltInProblem.SHARD_PROVIDER.action(),
                             "",
                             Optional.empty(),
-                            Optional.of("the shard provider fails: "
+                            Optional.of(message + "the shard provider fails: "
                                     + ExceptionText.redacted(new IllegalStateException()))));
         }
     }

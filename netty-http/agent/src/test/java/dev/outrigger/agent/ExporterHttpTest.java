@@ -252,6 +252,13 @@ final class ExporterHttpTest {
     }
 
     @Test
+    void withoutATokenTheRulesAreNotShownBehindAProxy() throws IOException {
+        try (ExporterServer server = ExporterServer.start("", EXPLAIN)) {
+            assertThat(server.get(RULES, "X-Forwarded-For: 192.0.2.7").text()).contains(" 403 ", "token-file");
+        }
+    }
+
+    @Test
     void withoutATokenTheRulesNeedAKnownHostName() throws IOException {
         try (ExporterServer server = ExporterServer.start("", EXPLAIN, "host-names=kafka-0")) {
             for (String host : List.of("localhost:9404", "127.0.0.1", "[::1]:9404", "[::1]", "Kafka-0:80")) {

@@ -164,7 +164,7 @@ final class ExceptionTextTest {
         "excluded, backup", "throttle, backup", "task, task", "exists, restore", "usableBytes, restore",
         "stage, restore", "commit, restore", "close, restore", "open, restore", "rehearse, backups/good/prove"
     })
-    void noJobShowsTheMessage(String callback, String job) throws IOException {
+    void noJobShowsTheMessage(String callback, String job) throws IOException, InterruptedException {
         String location = "file://" + Files.createDirectory(directory.resolve("backups"));
         Backups backups = openBackups(location, callback);
         try (OpsSidecar node = sidecar("a").install(backups).start()) {
@@ -177,7 +177,7 @@ final class ExceptionTextTest {
 
             switch (job) {
                 case "task" -> backups.enqueue(TaskRequest.of("host", "{}"));
-                case "backup" -> admin.send("POST", "/api/v1/backup", "{\"backup_id\":\"bad\"}");
+                case "backup" -> admin.send("POST", "/api/v1/backup?wait=0", "{\"backup_id\":\"bad\"}");
                 case "restore" ->
                     admin.send("POST", "/api/v1/restore", "{\"backup_id\":\"good\",\"restore_mode\":\"overwrite\"}");
                 default -> admin.send("POST", "/api/v1/" + job, "{}");
@@ -283,7 +283,9 @@ final class ExceptionTextTest {
 
     private Backups openBackups(String location, String callback) throws IOException {
         Path root = directory.resolve("tables");
-        Files.writeString(Files.createDirectories(root.resolve("orders")).resolve("rows"), "1,2,3");
+        for (String table : List.of("orders", "users")) {
+            Files.writeString(Files.createDirectories(root.resolve(table)).resolve("rows"), "1,2,3");
+        }
         DirectoryTables tables = DirectoryTables.builder(root, table -> call("close"), table -> call("open"))
                 .excluded(file -> !call("excluded"))
                 .open();
