@@ -80,7 +80,7 @@ final class AuthorityRevocationTest {
                 ? Optional.empty()
                 : Optional.of(CertificateAuth.anyTrusted(Permission.READ));
         server = TestServer.withTls(
-                new AccessControl(AddressFilter.NONE, auth, Set.of(), "test"),
+                new AccessControl(AddressFilter.NONE, auth, false, Set.of(), "test"),
                 source,
                 EventLoopTransport.best(),
                 Route.get("/data").handledBy(r -> Response.text(200, "secret")),
