@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.context.JobRestrictions;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.internal.repository.retention.KeepSetting;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -48,6 +49,7 @@ final class OperatorPolicy {
     private final Value<Integer> seriesLength = new Value<>();
     private final Value<Set<TableName>> mayShrink = new Value<>();
     private boolean paused;
+    private boolean ambiguousUnit;
 
     /**
      * Returns a policy with the values of some settings in place of its own.
@@ -89,7 +91,7 @@ final class OperatorPolicy {
         boolean hasInterval = every.read(
                 settings,
                 Setting.BACKUP_EVERY,
-                OperatorPolicy::duration,
+                this::interval,
                 (policy, interval) -> policy.backupEvery(interval, Duration.ZERO));
         if (hasInterval) {
             at.set(Optional.empty());
@@ -100,6 +102,11 @@ final class OperatorPolicy {
                 LOG.warn("backup-every is ignored, since backup-at is set too. Remove one of them");
             }
         }
+    }
+
+    private Duration interval(String text) {
+        ambiguousUnit = text.strip().matches("\\d+\\s*m");
+        return duration(text);
     }
 
     boolean isEmpty() {
@@ -152,7 +159,7 @@ final class OperatorPolicy {
         BackupPolicy policy = change(code, where);
 
         try {
-            return new ConfiguredPolicies(List.of(policy), paused);
+            return new ConfiguredPolicies(List.of(policy), paused, ambiguousUnit, new JobRestrictions());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     e.getMessage() + ". Set backup-at, backup-every or backup-keep-last, or backup-keep-for=none", e);

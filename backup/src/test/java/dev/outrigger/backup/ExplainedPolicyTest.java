@@ -90,6 +90,15 @@ class ExplainedPolicyTest {
     }
 
     @Test
+    void onlyAnIntervalThatIsWrittenWithAnMWarnsOfMonths() throws Exception {
+        host.start("every=1m");
+        assertThat(texts("warnings")).singleElement().asString().contains("For 1 month");
+
+        host.start("every=60s");
+        assertThat(texts("warnings")).isEmpty();
+    }
+
+    @Test
     void aPauseHasNoNextTimes() throws Exception {
         host.start("at=02:00", "keep-daily=7");
         host.start("at=02:00", "keep-daily=7", "paused=true");

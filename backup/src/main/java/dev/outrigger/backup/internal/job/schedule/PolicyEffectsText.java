@@ -5,8 +5,6 @@ import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.KeptPeriods;
-import java.time.Instant;
-import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +31,9 @@ public record PolicyEffectsText(
      * Describes a policy, and leaves the next times empty.
      *
      * @param rule the retention rule at the policy's location
-     * @param machine the default zone of the JVM
      */
     static PolicyEffectsText of(
-            BackupPolicy policy, Optional<RetentionRule> rule, boolean paused, ZoneId machine, Instant now) {
+            BackupPolicy policy, Optional<RetentionRule> rule, boolean paused, List<String> warnings) {
         Optional<Schedule> schedule = ScheduledJob.Kind.BACKUP.scheduleIn(policy);
         String subject = paused ? "After the pause, the " : "The ";
         return new PolicyEffectsText(
@@ -47,7 +44,7 @@ public record PolicyEffectsText(
                         .orElse("No backup is scheduled."),
                 rule.map(known -> stop(known, paused) + subject + reach(known, schedule))
                         .orElse("There is no retention rule, so backups stay until you delete them."),
-                ScheduleMistakes.of(policy, machine, now));
+                warnings);
     }
 
     private static String stop(RetentionRule rule, boolean paused) {

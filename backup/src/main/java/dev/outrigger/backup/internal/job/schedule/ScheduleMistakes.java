@@ -27,14 +27,15 @@ final class ScheduleMistakes {
     /**
      * Returns whole sentences.
      *
+     * @param ambiguousUnit whether the interval was written with {@code m}. One from code, or in another unit, is meant as it is
      * @param machine the default zone of the JVM, which follows the variable {@code TZ}
      */
-    static List<String> of(BackupPolicy policy, ZoneId machine, Instant now) {
+    static List<String> of(BackupPolicy policy, boolean ambiguousUnit, ZoneId machine, Instant now) {
         PlannedTimes times = policy.times();
         List<String> warnings = new ArrayList<>();
         warnings.addAll(mistakes("backup-at", times.backups(), "backup-every="::concat));
         policy.backupInterval()
-                .filter(LIKE_MONTHS::contains)
+                .filter(interval -> ambiguousUnit && LIKE_MONTHS.contains(interval))
                 .ifPresent(interval -> warnings.add(minutesForMonths(interval.toMinutes())));
         warnings.addAll(mistakes("backup-verify-at", times.verifications(), inCode("verifyEvery")));
         warnings.addAll(mistakes("backup-prove-at", times.rehearsals(), inCode("proveEvery")));

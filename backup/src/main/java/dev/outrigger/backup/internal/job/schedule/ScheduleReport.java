@@ -39,13 +39,12 @@ public final class ScheduleReport {
 
     private PolicyEffectsText meaning(BackupPolicy policy) {
         Location location = Location.parse(policy.location());
-        return PolicyEffectsText.of(
-                        policy,
-                        policies.retention(location),
-                        policies.paused(),
-                        ZoneId.systemDefault(),
-                        clock.instant())
+        return PolicyEffectsText.of(policy, policies.retention(location), policies.paused(), mistakes(policy))
                 .withNextTimes(nextTimes(location));
+    }
+
+    private List<String> mistakes(BackupPolicy policy) {
+        return ScheduleMistakes.of(policy, policies.ambiguousUnit(), ZoneId.systemDefault(), clock.instant());
     }
 
     private List<String> nextTimes(Location location) {
@@ -78,8 +77,7 @@ public final class ScheduleReport {
     public String outlook() {
         return outlook(nextBackup())
                 + policies.policies().stream()
-                        .flatMap(
-                                policy -> ScheduleMistakes.of(policy, ZoneId.systemDefault(), clock.instant()).stream())
+                        .flatMap(policy -> mistakes(policy).stream())
                         .distinct()
                         .reduce((first, next) -> first + " " + next)
                         .map(". "::concat)

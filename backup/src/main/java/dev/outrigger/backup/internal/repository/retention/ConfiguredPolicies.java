@@ -21,9 +21,11 @@ import java.util.Set;
  *
  * @param policies at most one for each location
  * @param pauseSet whether the settings of the backups stop all schedules and retention rules
+ * @param ambiguousUnit whether the operator has written the interval of backups with the unit {@code m}, which other tools read as months
  * @param restrictions what the settings of the sidecar, or the wait for a restore, forbid
  */
-public record ConfiguredPolicies(List<BackupPolicy> policies, boolean pauseSet, JobRestrictions restrictions) {
+public record ConfiguredPolicies(
+        List<BackupPolicy> policies, boolean pauseSet, boolean ambiguousUnit, JobRestrictions restrictions) {
 
     /** Tells people of the pause. */
     public static final String PAUSED =
@@ -49,7 +51,7 @@ public record ConfiguredPolicies(List<BackupPolicy> policies, boolean pauseSet, 
 
     /** Creates policies without active restrictions. */
     public ConfiguredPolicies(List<BackupPolicy> policies, boolean pauseSet) {
-        this(policies, pauseSet, new JobRestrictions());
+        this(policies, pauseSet, false, new JobRestrictions());
     }
 
     /** Tells whether all schedules and retention rules are stopped. Ask at each use, since the restrictions change. */

@@ -129,7 +129,6 @@ class PolicyEffectsTextTest {
                 policy,
                 new ConfiguredPolicies(List.of(policy)).retention(Location.parse(policy.location())),
                 false,
-                ZoneOffset.UTC,
-                Instant.EPOCH);
+                List.of());
     }
 }

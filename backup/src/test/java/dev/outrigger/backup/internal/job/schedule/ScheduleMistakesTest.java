@@ -164,6 +164,6 @@ class ScheduleMistakesTest {
     }
 
     private static List<String> warnings(BackupPolicy policy, String machine) {
-        return ScheduleMistakes.of(policy, ZoneId.of(machine), Instant.parse("2026-11-21T12:00:00Z"));
+        return ScheduleMistakes.of(policy, true, ZoneId.of(machine), Instant.parse("2026-11-21T12:00:00Z"));
     }
 }
