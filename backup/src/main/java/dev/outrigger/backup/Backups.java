@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.CleanupTask;
 import dev.outrigger.backup.internal.job.DroppedTableService;
 import dev.outrigger.backup.internal.job.JobServices;
+import dev.outrigger.backup.internal.job.PartialRestoreStatus;
 import dev.outrigger.backup.internal.job.RestoreService;
 import dev.outrigger.backup.internal.job.RestoreTask;
 import dev.outrigger.backup.internal.job.RestoreWarningStatus;
@@ -162,6 +163,7 @@ public final class Backups implements Extension, AutoCloseable {
     private final Topology topology;
     private final JobDeadlines deadlines;
     private final LatestBackupOutcomes latest;
+    private final PartialRestoreStatus partialRestore;
     private final ReplacementSearch search;
     private final ReplacementCheck replacementCheck;
     private final RestoreWait restoreWait;
@@ -197,6 +199,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .locations(JobServicesFactory::locationOf)
                 .clocks(settings.clock, settings.nanoTime)
                 .build();
+        this.partialRestore = new PartialRestoreStatus(queue, settings.clock);
         this.services =
                 JobServicesFactory.services(settings, stores, jobStores, queue, chosen, this::topology, () -> names);
         this.replacedTables = new ReplacedTableUpkeep(services.restore().setAside());
@@ -355,7 +358,10 @@ public final class Backups implements Extension, AutoCloseable {
                 .statusLine(
                         "backup",
                         new LibraryRegistrar.Line(this::backupLine, scheduler.report()::headline, Optional.empty()))
-                .statusLine("restore", outlook::line)
+                .statusLine(
+                        "restore",
+                        new LibraryRegistrar.Line(
+                                () -> restoreLine(outlook), partialRestore::headline, Optional.empty()))
                 .statusLine("jobs", () -> UnfinishedJobsText.describe(queue))
                 .whenStarted(startedByHost ? sidecar -> {} : sidecar -> start())
                 .whenDrained(this::close);
@@ -422,6 +428,13 @@ public final class Backups implements Extension, AutoCloseable {
                 .orElse(summary);
     }
 
+    private String restoreLine(RestoreWarningStatus outlook) {
+        return partialRestore
+                .notice()
+                .map(notice -> Sentences.join(notice.message(), outlook.line()))
+                .orElseGet(outlook::line);
+    }
+
     private AllLocationsListing.Node node() {
         Stream<Instant> byJobs = queue.tasks(RestoreTask.TYPE)
                 .filter(job -> job.state() == TaskState.COMPLETED)
@@ -434,6 +447,7 @@ public final class Backups implements Extension, AutoCloseable {
                 policies.paused(),
                 scheduler.report().meanings(),
                 restoredAt,
+                partialRestore.notice(),
                 search.notice());
     }
 

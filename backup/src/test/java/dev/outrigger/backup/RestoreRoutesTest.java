@@ -12,6 +12,7 @@ import dev.outrigger.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -394,6 +395,28 @@ class RestoreRoutesTest {
         JsonObject result = restored(backupRequest("b1"));
         assertThat(result.string("status")).isEqualTo("partial");
         assertThat(statuses(result)).containsExactly("orders completed", "users failed");
+    }
+
+    @Test
+    void theStatusTellsOfAPartialRestoreForADayThoughOtherTablesAreRestored() throws Exception {
+        node.tables.remove(USERS);
+        node.tables.remove(ORDERS);
+        ObjectName name = new ObjectName("shard-0-users-b1.tar.zst");
+        node.store()
+                .replace(
+                        name,
+                        new byte
+                                [Math.toIntExact(
+                                        node.store().stat(name).orElseThrow().bytes())]);
+        restored(backupRequest("b1"));
+        node.tables.remove(ORDERS);
+        restored(backupRequest("b1", "\"table_names\":[\"orders\"]"));
+
+        assertThat(node.sidecar.statusLines.get("restore").get()).contains("has not restored table users.");
+        assertThat(node.get("/backups")).contains("\"partial_restore\":{\"job_id\":");
+
+        node.clock.advance(Duration.ofHours(25));
+        assertThat(node.sidecar.statusLines.get("restore").get()).isEmpty();
     }
 
     @Test

@@ -159,7 +159,7 @@ public final class NodeStatus {
     /** Returns what the message says about this node; empty if the headline and the other members explain everything. */
     private String ownMessage() {
         if (ownHealth.status() == OverallStatus.HEALTHY) {
-            return headline.isEmpty() && clusterMessage.isEmpty() ? ownHealth.message() : "";
+            return headline.isEmpty() && clusterMessage.isEmpty() ? healthyMessage() : "";
         }
         boolean othersAtFault =
                 !clusterMessage.isEmpty() && !cluster.orElseThrow().includesSelf();
@@ -169,6 +169,14 @@ public final class NodeStatus {
         return headline.flatMap(Headline::check)
                 .map(check -> ownHealth.messageWithout(sources.names().inEffect(NameKind.CHECK, check)))
                 .orElse(ownHealth.message());
+    }
+
+    /** Passing checks are not all: a gate or a shutdown can keep traffic away. */
+    private String healthyMessage() {
+        boolean isWell = report.isReady() && report.takesTraffic();
+        return isWell || report.maintenanceReason().isPresent()
+                ? ownHealth.message()
+                : "All checks pass, but the node takes no traffic";
     }
 
     private static String join(String... parts) {

@@ -9,6 +9,7 @@ import dev.outrigger.cluster.internal.OverallStatus;
 import dev.outrigger.cluster.internal.ShardIdSet;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
+import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthMonitorBuilder;
 import dev.outrigger.health.internal.LibraryNamedCheck;
@@ -44,6 +45,17 @@ class NodeStatusTest {
         assertThat(status.message()).isEqualTo("Data is lost");
         assertThat(status.firstLine()).isEqualTo("Data is lost (see 'note' below)");
         assertThat(status.shortMessage(status.problems())).isEmpty();
+    }
+
+    @Test
+    void aNodeBehindAClosedGateDoesNotSayThatAllIsWell() {
+        ReadinessGate gate = ReadinessGate.opened("recovery");
+        builder.gate(gate);
+        gate.close("restoring");
+        NodeStatus status = status();
+
+        assertThat(status.message()).isEqualTo("All checks pass, but the node takes no traffic");
+        assertThat(status.shortMessage(status.problems())).isEqualTo(status.message());
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.BackgroundCall;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.job.JobServices;
+import dev.outrigger.backup.internal.job.PartialRestoreStatus;
 import dev.outrigger.backup.internal.job.StoredBackupService;
 import dev.outrigger.backup.internal.job.schedule.NextBackup;
 import dev.outrigger.backup.internal.job.schedule.PolicyEffectsText;
@@ -92,6 +93,7 @@ public final class AllLocationsListing {
             boolean paused,
             List<PolicyEffectsText> policies,
             Optional<Instant> restoredAt,
+            Optional<PartialRestoreStatus.Notice> partialRestore,
             Optional<ReplacementNotice> note) {}
 
     /** A backup, and the page of the list on which it was found. */

@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.job.PartialRestoreStatus;
 import dev.outrigger.backup.internal.job.StoredBackupService;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.schedule.EndedBackup;
@@ -63,10 +64,17 @@ final class CatalogJson {
             if (!result.node().policies().isEmpty()) {
                 json.objects("policies", result.node().policies(), CatalogJson::writePolicy);
             }
+            result.node().partialRestore().ifPresent(notice -> writePartialRestore(json, notice));
             result.node().note().ifPresent(note -> json.object("replacement", note::write));
             writeBelow(json, result.below());
             writeFailure(json, failure);
         });
+    }
+
+    private static void writePartialRestore(JsonWriter json, PartialRestoreStatus.Notice notice) {
+        json.object(
+                "partial_restore",
+                fields -> fields.field("job_id", notice.job().value()).field("message", notice.message()));
     }
 
     private static void writePolicy(JsonWriter json, PolicyEffectsText policy) {

@@ -74,6 +74,10 @@ final class CatalogSchemas {
                         JsonSchema.time().nullable(),
                         "Without location, when the last restore that this node knows of has completed. Null if there"
                                 + " is none.")
+                .optional(
+                        "partial_restore",
+                        JsonSchema.object().field("job_id", JsonSchema.string()).field("message", JsonSchema.string()),
+                        "Without location, a restore of the last 24 hours whose failed tables are not restored yet.")
                 .optional("replacement", ReplacementRoutes.NOTICE, "Without location, the replacement notice, if any.");
     }
 
