@@ -64,15 +64,17 @@ function remove(backup, state) {
 }
 
 /**
- * Says what the deletion of an incremental backup frees. That depends on the other backups of its series, so only a dry run tells.
+ * Runs a dry run, which fails if the node would refuse the deletion. Says what the deletion of an incremental backup frees, which depends on
+ * the other backups of its series.
  *
  * @type {(backup: Backup) => Promise<string>}
  */
 async function freed(backup) {
+    const job = await send('DELETE', `${path(backup)}&dry_run=true`);
     if (!backup.series) {
         return '';
     }
-    const result = await resultOf(await send('DELETE', `${path(backup)}&dry_run=true`));
+    const result = await resultOf(job);
     const amount = (!result && 'How much space this frees is not known.')
         || (result.noncurrent_bytes == null && `Its size is ${size(backup)}, and deleting it frees ${bytes(result.bytes)}.`)
         || `Its size is ${size(backup)}, and deleting it frees ${bytes(result.noncurrent_bytes)} when the bucket removes its older versions.`;
@@ -84,7 +86,8 @@ export function create(catalog) {
     const [{ location }] = catalog.locations;
     const there = catalog.backups.filter(backup => backup.location === location);
     const last = there.find(backup => backup.status === 'completed' && isOwn(backup, catalog));
-    const effects = `This writes a new full backup to ${location}. The node keeps working meanwhile, and nothing is overwritten.`
+    const effects = `This writes a new full backup to ${location}. Nothing is overwritten. `
+        + 'If the host closes a table or its engine for a backup, those serve no requests meanwhile.'
         + (last ? ` The last backup was ${bytes(last.size_bytes)}.` : '');
     confirm({
         title: 'Back up all tables?',

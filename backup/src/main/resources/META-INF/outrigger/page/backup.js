@@ -2,7 +2,7 @@
 
 import { actions } from './actions.js';
 import { readAgain } from './api.js';
-import { advice, condition, identity, isSame, path, properties, provenAt } from './catalog.js';
+import { advice, condition, identity, isSame, list, path, properties, provenAt } from './catalog.js';
 import { h } from './dom.js';
 import { encryption, isOnlyChecked, lock, missingKey, NOT_DECRYPTED, recipients } from './keys.js';
 import { replacementNotice } from './summary.js';
@@ -29,14 +29,21 @@ const SHOWN = 100;
 /** The path of the backup whose tables are all shown. */
 let expanded = '';
 
-/** A manifest can have megabytes, and does not change. */
-export const isManual = true;
-
 /** @type {(state: State) => boolean} */
 export const isHere = state => Boolean(state.status);
 
-/** @type {(state: State, backup_id: string, location: string) => { backup: string }} */
-export const documents = (state, backup_id, location) => ({ backup: path({ backup_id, location }) });
+export const documents = () => list();
+
+/**
+ * A manifest can have megabytes, so it is read again soon only if the list says something else about its backup.
+ *
+ * @type {(state: State, backup_id: string, location: string) => import('./documents.js').Wanted}
+ */
+export function followUps({ backups: catalog }, backup_id, location) {
+    const reference = { backup_id, location };
+    const version = catalog && JSON.stringify(catalog.backups.filter(each => isSame(each, reference)));
+    return { backup: { path: path(reference), seconds: 60, version } };
+}
 
 /** @type {(state: State, backup_id: string, location: string) => unknown} */
 export function render(state, backup_id, location) {
@@ -46,7 +53,8 @@ export function render(state, backup_id, location) {
         return h('p', { class: 'note' }, 'Loading the backup…');
     }
     const reference = { backup_id, location };
-    const listed = catalog?.backups.find(each =>
+    // The list may be older than the answer that the backup is gone.
+    const listed = errors.backup?.status === 404 ? undefined : catalog?.backups.find(each =>
         isSame(each, reference) && (!details || Date.parse(each.timestamp ?? '') === Date.parse(details.manifest.timestamp)));
     const backup = listed ?? (details && fromManifest(reference, details));
     const mark = backup && advice(backup, catalog);

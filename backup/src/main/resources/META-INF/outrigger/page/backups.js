@@ -3,14 +3,14 @@
 import { actions, create } from './actions.js';
 import { ADMIN, readAgain } from './api.js';
 import * as backup from './backup.js';
-import { added, advice, condition, isAfterLoss, link, may, provenAt, writer } from './catalog.js';
+import { added, advice, canListMore, condition, isAfterLoss, isDataMissing, link, list, listMore, may, provenAt, writer } from './catalog.js';
 import { h } from './dom.js';
 import * as findings from './findings.js';
 import * as job from './job.js';
 import { encryption, isOnlyChecked, lock, missingKey } from './keys.js';
 import { policies, scheduleWarnings } from './policy.js';
 import * as running from './running.js';
-import { replacementNotice, restoreWarnings } from './summary.js';
+import { partialRestore, replacementNotice, restoreWarnings } from './summary.js';
 import { ago, bytes, count, dateTime } from './text.js';
 
 export { runningJobs } from './running.js';
@@ -19,26 +19,20 @@ export { facts } from './summary.js';
 /** @typedef {import('./catalog.js').Backup} Backup */
 /** @typedef {import('./catalog.js').State} State */
 
-const MAX_LIMIT = 1000;
-let limit = 100;
-
-/** Returns the documents that the overview and all views of backups need. */
-export const documents = () => ({ backups: `${ADMIN}backups?limit=${limit}&cached=true`, health: 'health?shards=false' });
-
-/** What the overview reads every few seconds. It reads the backups that soon only after a job, which may have changed them. */
+/** What the overview reads. It reads the backups sooner if a job may have changed them. */
 export const overview = {
-    documents: () => ({ ...running.documents, ...findings.documents }),
-    followUps: (/** @type {State} */ state) => (running.hasJobEnded(state) ? documents() : {}),
+    documents: () => ({ ...running.documents, ...running.newest, ...findings.documents }),
+    followUps: (/** @type {State} */ state) => list({ seconds: 30, version: running.activity(state) }),
 };
 
 /** @type {(state: State) => unknown[]} */
-export const notice = state => [replacementNotice(state), findings.findings(state), ...restoreWarnings(state), scheduleWarnings(state)];
+export const notice = state => [replacementNotice(state), partialRestore(state), findings.findings(state), ...restoreWarnings(state), scheduleWarnings(state)];
 
 export const views = {
     backups: {
         title: 'Backups',
         isHere: (/** @type {State} */ state) => Boolean(state.status),
-        documents: () => ({ ...documents(), ...job.lists, ...running.documents, ...findings.documents }),
+        documents: () => ({ ...list(), ...job.lists, ...running.documents, ...findings.documents }),
         // Jobs show even while a location keeps the list of backups waiting.
         render: (/** @type {State} */ state) => [running.runningJobs(state), catalogAndJobs(state)],
     },
@@ -61,11 +55,11 @@ function catalogAndJobs(state) {
         catalog.backups.some(each => each.key_missing) && h('div', { class: 'note' }, missingKey(catalog.backups, 'the backups marked “key missing”')),
         policies(state),
         may(state, 'POST', 'backup') && catalog.locations.length > 0 && h('p', { class: 'bar' },
-            h('button', { class: !catalog.replacement && 'primary', onclick: () => create(catalog) }, 'Back up now…')),
+            h('button', { class: !isDataMissing(catalog) && 'primary', onclick: () => create(catalog) }, 'Back up now…')),
         catalog.backups.length > 0 ? table(catalog.backups, state)
             : below(catalog) ?? (failing.length === 0 && h('p', { class: 'note' }, 'There is no backup yet.')),
         catalog.truncated && h('p', { id: 'more-backups', class: 'note' }, `These are the newest ${catalog.backups.length.toLocaleString('en')}. `,
-            limit < MAX_LIMIT && h('button', { class: 'link', onclick: showMore }, 'Show more')),
+            canListMore() && h('button', { class: 'link', onclick: showMore }, 'Show more')),
         job.tables(state),
     ];
 }
@@ -78,7 +72,7 @@ const below = ({ locations_below: locations, locations_below_complete: isComplet
     h('p', {}, `GET ${ADMIN}backups?location=… lists the backups of a location. To see them on this page, configure that location as a backup root.`));
 
 function showMore() {
-    limit = MAX_LIMIT;
+    listMore();
     readAgain();
 }
 

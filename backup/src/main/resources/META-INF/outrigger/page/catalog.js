@@ -54,6 +54,7 @@ import { ago, bytes, dateTime } from './text.js';
  * @property {boolean} [paused]
  * @property {Policy[]} [policies]
  * @property {string | null} restored_at
+ * @property {{ job_id: string, message: string }} [partial_restore]
  * @property {string} [latest_failure]
  * @property {string} [latest_failure_at]
  * @property {string} [latest_failure_location]
@@ -64,7 +65,7 @@ import { ago, bytes, dateTime } from './text.js';
  *
  * @typedef {object} State
  * @property {string[]} routes
- * @property {Record<string, Error | undefined>} errors
+ * @property {Record<string, Error & { status?: number } | undefined>} errors
  * @property {{ may_write: boolean, cluster: { members: number } | null }} [status]
  * @property {{ checks: Record<string, { details?: { restore_warnings?: string[] } }> }} [health]
  * @property {Catalog} [backups]
@@ -74,6 +75,7 @@ import { ago, bytes, dateTime } from './text.js';
  * @property {{ jobs: import('./job.js').Job[] }} [jobs]
  * @property {{ jobs: import('./job.js').Job[] }} [background]
  * @property {{ jobs: import('./job.js').Job[] }} [running]
+ * @property {{ jobs: import('./job.js').Job[] }} [newestJob]
  */
 
 /** @type {Record<string, string[]>} */
@@ -84,6 +86,22 @@ const STATES = {
     corrupt: ['bad', 'unreadable'],
     unread: ['warn', 'not read'],
 };
+
+const MAX_LIMIT = 1000;
+let limit = 100;
+
+/**
+ * Returns the document with the backups of all locations.
+ *
+ * @type {(options?: { seconds?: number, version?: string }) => import('./documents.js').Wanted}
+ */
+export const list = options => ({ backups: { path: `${ADMIN}backups?limit=${limit}&cached=true`, subject: 'backups', ...options } });
+
+export const canListMore = () => limit < MAX_LIMIT;
+
+export function listMore() {
+    limit = MAX_LIMIT;
+}
 
 /** @type {(one: Reference, other: Reference) => boolean} */
 export const isSame = (one, other) => one.backup_id === other.backup_id && one.location === other.location;
@@ -123,6 +141,26 @@ export const isAfterLoss = (backup, catalog) =>
  */
 export const isBeforeRestore = (backup, catalog) =>
     isOwn(backup, catalog) && Date.parse(backup.timestamp ?? '') < Date.parse(catalog?.restored_at ?? '');
+
+/**
+ * Tells whether the node lacks data that a backup has. The next step is then a restore, and not a backup.
+ *
+ * @type {(catalog: Catalog) => boolean}
+ */
+export const isDataMissing = catalog => Boolean(catalog.replacement || catalog.partial_restore);
+
+/** @type {(catalog: Catalog) => Backup | undefined} */
+export const lastGoodOf = catalog => catalog.backups.find(backup => backup.status === 'completed' && isOwn(backup, catalog));
+
+/**
+ * Tells whether to advise a new backup, because no good one has the restored data. All views follow this.
+ *
+ * @type {(catalog: Catalog) => boolean}
+ */
+export function needsBackup(catalog) {
+    const last = lastGoodOf(catalog);
+    return catalog.restored_at != null && !isDataMissing(catalog) && (!last || isBeforeRestore(last, catalog));
+}
 
 /**
  * Returns when the backup passed a test restore. The API also calls a verified backup proven, and the page does not.

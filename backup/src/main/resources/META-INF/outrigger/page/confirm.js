@@ -20,6 +20,7 @@ import { h, printable } from './dom.js';
  * @property {string} [word] what must be typed to confirm, in lower case
  * @property {(name: string) => string} [refusal] makes the dialog ask for a new name; returns why a name cannot be used, or an empty text
  * @property {string} verb the text of the button
+ * @property {string} [exit] that of the button that changes nothing
  */
 
 const ASKING = 'Asking the node what would happen…';
@@ -29,7 +30,7 @@ const ASKING = 'Asking the node what would happen…';
  *
  * @param {Question} question
  */
-export function confirm({ title, about, choice, plan, word, refusal, verb }) {
+export function confirm({ title, about, choice, plan, word, refusal, verb, exit = 'Cancel' }) {
     /** @type {Plan | undefined} The plan of the current choice. */
     let current;
     let changes = 0;
@@ -40,18 +41,18 @@ export function confirm({ title, about, choice, plan, word, refusal, verb }) {
     const input = /** @type {HTMLInputElement} */ (
         h('input', { id: 'confirmed-name', autocomplete: 'off', spellcheck: 'false', autocapitalize: 'off' }));
     const button = /** @type {HTMLButtonElement} */ (h('button', { class: 'primary' }, verb));
+    const leave = /** @type {HTMLButtonElement} */ (h('button', { type: 'button', onclick: () => dialog.close() }, exit));
+    const label = /** @type {HTMLElement} */ (
+        h('label', { for: input.id }, word ? ['Type ', h('b', {}, word), ' to confirm'] : 'Name of the new backup, such as before-upgrade'));
     // Disabled while the request is on its way.
     const fields = /** @type {HTMLFieldSetElement} */ (h('fieldset', {},
         h('h2', { id: 'question', tabindex: '-1', autofocus: Boolean(choice) }, title),
         about,
         choice?.(changed),
         text,
-        (word || refusal) && [
-            h('label', { for: input.id }, word ? ['Type ', h('b', {}, word), ' to confirm'] : 'Name of the new backup, such as before-upgrade'),
-            input,
-        ],
+        (word || refusal) && [label, input],
         problem,
-        h('p', { class: 'bar' }, button, h('button', { type: 'button', onclick: () => dialog.close() }, 'Cancel'))));
+        h('p', { class: 'bar' }, button, leave)));
     const dialog = /** @type {HTMLDialogElement} */ (
         h('dialog', { 'aria-labelledby': 'question', 'aria-describedby': 'effects' }, h('form', { method: 'dialog' }, fields)));
 
@@ -71,6 +72,7 @@ export function confirm({ title, about, choice, plan, word, refusal, verb }) {
         changes++;
         current = undefined;
         text.textContent = ASKING;
+        label.hidden = input.hidden = false;
         explain('');
         check();
         if (!isPlanning) {
@@ -95,6 +97,10 @@ export function confirm({ title, about, choice, plan, word, refusal, verb }) {
         } else {
             text.textContent = 'This cannot be done now.';
             explain(answer.reason);
+            if (document.activeElement === input) {
+                leave.focus();
+            }
+            label.hidden = input.hidden = true;
         }
     }
 
@@ -112,6 +118,7 @@ export function confirm({ title, about, choice, plan, word, refusal, verb }) {
         if (button.disabled || fields.disabled) {
             return;
         }
+        const focused = /** @type {HTMLElement} */ (document.activeElement);
         fields.disabled = true;
         try {
             await current?.act?.(input.value, changed);
@@ -120,6 +127,7 @@ export function confirm({ title, about, choice, plan, word, refusal, verb }) {
             explain(error);
         }
         fields.disabled = false;
+        focused.focus(); // It lost the focus when it was disabled.
     });
     document.body.append(dialog);
     dialog.showModal();

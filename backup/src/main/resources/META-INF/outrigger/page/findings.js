@@ -27,7 +27,7 @@ export function findings(state) {
     const { findings: all = [], omitted = 0 } = state.findings ?? {};
     return all.length === 0 ? undefined : h('section', { id: 'findings', class: 'callout advice', 'aria-labelledby': 'findings-title' },
         h('h2', { id: 'findings-title' }, 'Is this intended?'),
-        all.map(finding => h('p', {}, finding.message, ' ',
+        all.map(finding => h('p', { 'data-finding': [finding.reason, finding.location, finding.table].join(' ') }, finding.message, ' ',
             may(state, 'POST', ROUTE) && h('button', { class: 'link', onclick: () => acknowledge(finding) }, 'Acknowledge…'))),
         omitted > 0 && h('p', {}, `${omitted} more are not shown.`));
 }

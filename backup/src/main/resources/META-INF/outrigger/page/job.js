@@ -1,7 +1,8 @@
 // The jobs as lists, and one job: how far it is, how long it still takes, and how it ended. Its id is in the address of the view.
 
-import { ADMIN, get, send } from './api.js';
-import { link, properties, sizes } from './catalog.js';
+import { ADMIN, get, readAgain, send } from './api.js';
+import { link, list, needsBackup, properties, sizes } from './catalog.js';
+import { confirm } from './confirm.js';
 import { h } from './dom.js';
 import { NOT_DECRYPTED } from './keys.js';
 import { ago, bytes, count, dateTime, duration, sentence } from './text.js';
@@ -59,8 +60,14 @@ const LAST_PAUSE_MILLIS = 3200;
 
 export const lists = { jobs: `${ADMIN}jobs?role=main&limit=10`, background: `${ADMIN}jobs?role=background&limit=10` };
 
+/** @type {(state: State) => boolean} */
+export const isHere = state => Boolean(state.status);
+
 /** @type {(state: State, id: string) => { job: string }} */
 export const documents = (state, id) => ({ job: `${ADMIN}jobs/${encodeURIComponent(id)}` });
+
+/** @type {(state: State) => import('./documents.js').Wanted} */
+export const followUps = ({ job }) => list({ version: job?.state });
 
 /**
  * Shows the job that an answer names. Its address survives a reload.
@@ -171,7 +178,7 @@ const table = (id, caption, jobs, state) =>
  */
 const parts = ({ parts = [], part_count: all = 0 }) =>
     h('ul', { class: 'parts' },
-        parts.map(part => h('li', {},
+        parts.map(part => h('li', { 'data-part': part.id },
             h('a', { href: `#/job/${part.id}` }, `Shards of ${part.table}`), ' ', outcome(part), part.last_error && h('small', {}, part.last_error))),
         all > parts.length && h('li', { class: 'soft' }, `and ${count(all - parts.length, 'more part')}`));
 
@@ -201,13 +208,47 @@ export function render(state) {
         }),
         !ended && progress(job.progress),
         job.result?.depth === 'stored' && h('p', { class: 'next' }, NOT_DECRYPTED),
-        job.type === 'restore' && job.state === 'completed'
-            && h('p', { class: 'next' }, 'Make a new backup now. The last backup of this node may not contain the restored data.'),
+        job.type === 'restore' && job.state === 'completed' && afterRestore(job, state),
         h('p', { class: 'bar' },
-            !ended && status?.may_write && h('button', { onclick: () => send('POST', `${ADMIN}jobs/${job.id}/cancel`) }, 'Cancel the job'),
-            job.state === 'failed' && status?.may_write && h('button', { onclick: () => send('POST', `${ADMIN}jobs/${job.id}/retry`) }, 'Try again'),
+            !ended && status?.may_write && h('button', { onclick: () => cancel(job) }, 'Cancel the job…'),
+            job.state === 'failed' && status?.may_write && h('button', { onclick: () => retry(job) }, 'Try again…'),
             h('a', { href: '#/backups' }, 'All backups')));
 }
+
+/**
+ * Returns the next step after a restore. It follows from the state of the node, since the job may be old.
+ *
+ * @type {(job: Job, state: State) => Element | false | undefined}
+ */
+function afterRestore(job, { backups: catalog }) {
+    const advice = catalog?.partial_restore?.message ?? (catalog && job.result?.status === 'completed' && needsBackup(catalog)
+        && 'Make a new backup now. The last backup of this node may not contain the restored data.');
+    return Boolean(advice) && h('p', { class: 'next' }, advice);
+}
+
+/** @type {(job: Job, action: string, effects: string) => () => Promise<import('./confirm.js').Plan>} */
+const planOf = (job, action, effects) => async () => ({
+    effects,
+    act: async () => {
+        await send('POST', `${ADMIN}jobs/${job.id}/${action}`);
+        readAgain();
+    },
+});
+
+/** @param {Job} job */
+const cancel = job => confirm({
+    title: `Cancel the job “${name(job)}”?`,
+    plan: planOf(job, 'cancel', 'The job stops as soon as it safely can. What it has finished is not undone.'),
+    verb: 'Cancel the job',
+    exit: 'Keep it running',
+});
+
+/** @param {Job} job */
+const retry = job => confirm({
+    title: `Try the job “${name(job)}” again?`,
+    plan: planOf(job, 'retry', 'The job runs again with the same request.'),
+    verb: 'Try again',
+});
 
 /** @type {(progress: Progress) => Element[]} */
 export function progress({ phase, done_bytes, total_bytes, done_shards, total_shards, remaining_seconds }) {

@@ -20,9 +20,6 @@ const MAX_FOLDED = 20;
  */
 export const documents = { running: `${ADMIN}jobs?state=running&limit=1000` };
 
-/** @type {string[]} The ids of the jobs at the last call of hasJobEnded. */
-let before = [];
-
 /**
  * Returns the running jobs, the oldest first, so that a new one does not move the others. A job stands for its parts. A timer runs
  * only to start another job.
@@ -35,25 +32,20 @@ function jobs({ running }) {
     return all.filter(job => job.type !== 'schedule' && !ids.has(job.parent_id ?? '')).reverse();
 }
 
+/** A short job can begin and end between two looks at the running ones. */
+export const newest = { newestJob: { path: `${ADMIN}jobs?limit=1`, isUnseen: true } };
+
 /**
- * Tells whether a job has stopped running since the last call.
+ * Returns a text that changes when a job begins or ends; undefined while that is not known.
  *
- * @type {(state: State) => boolean}
+ * @type {(state: State) => string | undefined}
  */
-export function hasJobEnded(state) {
-    if (state.errors.running) {
-        return false;
-    }
-    const now = jobs(state).map(job => job.id);
-    const hasEnded = before.some(id => !now.includes(id));
-    before = now;
-    return hasEnded;
-}
+export const activity = state =>
+    state.running && state.newestJob && [...jobs(state), ...state.newestJob.jobs].map(job => `${job.id} ${job.state}`).join();
 
 /** @type {(state: State) => Element | false} */
 export function runningJobs(state) {
-    // Without the status, the page already says that the node does not answer.
-    if (state.errors.running && !state.errors.status) {
+    if (state.errors.running) {
         return h('p', { id: 'running-unknown', class: 'note word bad' }, `The running jobs are unknown. ${state.errors.running.message}`);
     }
     const all = jobs(state);

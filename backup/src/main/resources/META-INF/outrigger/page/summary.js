@@ -1,7 +1,7 @@
 // What the overview says about backups: the replacement notice, the last good backup, the next backup and the last test restore.
 
 import { ADMIN, readAgain, send } from './api.js';
-import { address, isBeforeRestore, isOwn, isSame, link, may, provenAt, size, sizes } from './catalog.js';
+import { address, isBeforeRestore, isOwn, isSame, lastGoodOf, link, may, needsBackup, provenAt, size, sizes } from './catalog.js';
 import { confirm } from './confirm.js';
 import { h } from './dom.js';
 import { isOnlyChecked, missingKey } from './keys.js';
@@ -46,6 +46,12 @@ export function replacementNotice(state) {
         missingKey(named, named.length > 1 ? named.filter(backup => backup.key_missing).map(backup => backup.backup_id).join(', ') : 'this backup'),
         may(state, 'DELETE', 'replacement') && h('p', {}, h('button', { class: 'link', onclick: dismiss }, 'Dismiss this notice…')));
 }
+
+/** @type {(state: State) => Element | undefined} */
+export const partialRestore = ({ backups: catalog }) =>
+    catalog?.partial_restore && h('section', { id: 'partial-restore', class: 'callout warn', 'aria-labelledby': 'partial-restore-title' },
+        h('h2', { id: 'partial-restore-title' }, 'Tables are not restored'),
+        h('p', {}, catalog.partial_restore.message, ' ', h('a', { href: `#/job/${catalog.partial_restore.job_id}` }, 'Show the job')));
 
 /** @type {(backup: import('./catalog.js').Suggestion, catalog?: Catalog) => Element} */
 const suggestion = (backup, catalog) =>
@@ -120,9 +126,9 @@ function lastGood(catalog) {
         return ['Uncertain', `${doubt} ${attempt}`, ALL];
     }
     const good = backups.filter(backup => backup.status === 'completed');
-    const own = good.find(backup => isOwn(backup, catalog));
+    const own = lastGoodOf(catalog);
     if (own) {
-        const advice = isBeforeRestore(own, catalog) ? 'It may not contain the restored data, so make a new backup. ' : '';
+        const advice = needsBackup(catalog) ? 'It may not contain the restored data, so make a new backup. ' : '';
         const key = own.key_missing ? `This node cannot restore it without the private key for ${own.recipients?.join(' or ')}. ` : '';
         return [made(own, catalog), `${sizes(own)}${own.encrypted ? ', encrypted' : ''}. ${key}${advice}${attempt}`, address(own)];
     }

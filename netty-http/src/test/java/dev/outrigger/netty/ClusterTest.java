@@ -450,7 +450,9 @@ final class ClusterTest {
     void theStatusRouteKeepsItsFormat() {
         try (OpsSidecar sidecar = ready(builder().version("1.2"))) {
             await().until(() -> status(sidecar).contains("\"restart_safe\":true,\"leading\":0,\"open\":0"));
-            assertThat(status(sidecar).replaceFirst("\"uptime_seconds\":[0-9]+", "\"uptime_seconds\":0"))
+            assertThat(status(sidecar)
+                            .replaceFirst(
+                                    "\"run_id\":\"[0-9a-f]{16}\",\"uptime_seconds\":[0-9]+", "\"uptime_seconds\":0"))
                     .isEqualTo("{\"health\":\"healthy\",\"message\":\"All is well\",\"auth_enabled\":false,"
                             + "\"swarm_mode\":false,\"secret_store\":{\"stale\":false},\"node_id\":\"node-1\","
                             + "\"version\":\"1.2\",\"outrigger_version\":\"" + ProjectFiles.version() + "\","

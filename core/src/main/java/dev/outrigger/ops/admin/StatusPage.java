@@ -37,6 +37,7 @@ public final class StatusPage {
             "api.js",
             "chart.js",
             "checks.js",
+            "documents.js",
             "dom.js",
             "facts.js",
             "icon.svg",

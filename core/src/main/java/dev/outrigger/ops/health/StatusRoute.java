@@ -18,14 +18,21 @@ import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.version.OutriggerVersion;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 
 /** Serves {@code GET /api/v1/status}: the {@link NodeStatus} as JSON. It answers 200 whatever the health is. Runs on the event loop. */
 public final class StatusRoute implements Handler {
 
     private final String outriggerVersion = OutriggerVersion.get();
+
+    /** Only tells two runs apart, so it needs no secure source, which could block. */
+    private final String runId =
+            HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+
     private final NodeStatus.Sources sources;
     private final Node node;
 
@@ -79,6 +86,7 @@ public final class StatusRoute implements Handler {
                 .field("node_id", sources.node().nodeId())
                 .field("version", sources.node().version())
                 .field("outrigger_version", outriggerVersion)
+                .field("run_id", runId)
                 .field("uptime_seconds", report.uptime().toSeconds())
                 .field("lifecycle", status.lifecycle())
                 .optionalObject("cluster", status.cluster, ClusterHealthJson::write)
@@ -152,6 +160,7 @@ public final class StatusRoute implements Handler {
                 .field("node_id", JsonSchema.string())
                 .field("version", JsonSchema.string(), "The version of the host's product.")
                 .field("outrigger_version", JsonSchema.string())
+                .field("run_id", JsonSchema.string(), "A random id that changes with each start of the sidecar.")
                 .field("uptime_seconds", JsonSchema.integer())
                 .field(
                         "lifecycle",

@@ -21,6 +21,8 @@ export const token = {
     get: () => sessionStorage.getItem(TOKEN) ?? '',
     set: value => sessionStorage.setItem(TOKEN, value),
     clear: () => sessionStorage.removeItem(TOKEN),
+    /** A browser refuses to send a request whose header has a character such as a curly quote. */
+    isMalformed: () => /[^ -~]/.test(token.get()),
 };
 
 /**
@@ -30,7 +32,7 @@ export const token = {
  */
 export async function request(path, options = {}, seconds = 90) {
     const headers = { Accept: 'application/json', ...options.headers };
-    if (token.get()) {
+    if (token.get() && !token.isMalformed()) {
         headers.Authorization = `Bearer ${token.get()}`;
     }
     try {
@@ -63,5 +65,5 @@ export const send = async (method, path, body) =>
         body: body && JSON.stringify(body),
     }));
 
-/** Reads the documents of the view again, as if it had just been opened. */
-export const readAgain = () => dispatchEvent(new Event('hashchange'));
+/** Reads the documents of the page again. */
+export const readAgain = () => dispatchEvent(new Event('readagain'));

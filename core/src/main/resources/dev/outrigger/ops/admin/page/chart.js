@@ -9,7 +9,7 @@ const HEIGHT = 56;
 /** After a longer pause between two points, nobody has looked, and the line has a gap. */
 const MAX_STEP_MILLIS = 30000;
 
-export function chart({ title, last, points, format }) {
+export function chart({ title, last, current, points, format }) {
     const values = points.map(point => point.value);
     const max = Math.max(...values);
     const start = points[0].time;
@@ -21,9 +21,9 @@ export function chart({ title, last, points, format }) {
         }
         runs.at(-1).push([round(((time - start) / span) * WIDTH), round(HEIGHT - 1 - (value / (max || 1)) * (HEIGHT - 4))]);
     });
-    const description = `${format(Math.min(...values))} to ${format(max)} in the last ${duration(span / 1000)}`;
+    const description = `${format(Math.min(...values))} to ${format(max)} in ${current == null ? '' : 'the last '}${duration(span / 1000)}`;
     return h('figure', { class: 'chart' },
-        h('figcaption', { title: last?.name }, h('span', {}, title), h('b', {}, format(values.at(-1)))),
+        h('figcaption', { title: last?.name }, h('span', {}, title), h('b', {}, current == null ? '–' : format(current))),
         h('svg', { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, preserveAspectRatio: 'none', role: 'img', 'aria-label': description },
             h('path', { class: 'area', d: runs.map(run => `M${run[0][0]},${HEIGHT}L${run.join('L')}V${HEIGHT}Z`).join('') }),
             h('path', { class: 'line', d: runs.map(run => `M${run.join('L')}`).join('') })),

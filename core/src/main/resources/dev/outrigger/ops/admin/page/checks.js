@@ -7,13 +7,13 @@ import { word } from './verdict.js';
 export const title = 'Checks';
 
 /** Returns the document with the last changes, if the node has it. */
-export const history = ({ routes, status }) => (status && routes.includes('GET admin/transitions') ? { changes: 'admin/transitions' } : {});
+export const changes = ({ routes }, seconds) => (routes.includes('GET admin/transitions') ? { changes: { path: 'admin/transitions', seconds } } : {});
 
-export const documents = state => ({ health: 'health?shards=false', ...history(state) });
+export const documents = state => ({ health: 'health?shards=false', ...changes(state) });
 
-export function render({ health, changes }) {
+export function render({ health, changes: history, errors }) {
     if (!health) {
-        return null;
+        return errors.health && h('p', { class: 'note word bad' }, errors.health.message);
     }
     const checks = Object.entries(health.checks);
     const failing = checks.filter(([, check]) => check.status !== 'healthy');
@@ -23,7 +23,7 @@ export function render({ health, changes }) {
         passing.length > 0 && h('details', { id: 'passing', open: failing.length === 0 },
             h('summary', {}, `${count(passing.length, 'check')} without a problem`),
             table('passing-checks', null, passing)),
-        changes && recentChanges('Recent changes', changes.transitions.slice(-20)),
+        history && recentChanges('Recent changes', history.transitions.slice(-20)),
     ];
 }
 
@@ -32,7 +32,7 @@ const table = (id, caption, checks) =>
         caption && h('caption', {}, caption),
         h('thead', {}, h('tr', {}, ['Check', 'State', 'Details'].map(name => h('th', { scope: 'col' }, name)))),
         h('tbody', {}, checks.map(([name, check]) =>
-            h('tr', {},
+            h('tr', { 'data-check': name },
                 h('th', { scope: 'row' }, name),
                 h('td', {}, state(check)),
                 h('td', { class: 'wide' }, check.message ?? details(check), check.action && h('p', { class: 'next' }, check.action), stack(name, check))))));
@@ -54,8 +54,8 @@ const stack = (name, { details }) =>
         h('pre', { tabindex: '0' }, [details.stack].flat().join('\n')));
 
 /** Returns the last changes for the overview, without the first result of each check. */
-export function lastChanges(changes) {
-    const last = changes?.transitions.filter(change => change.from !== 'unknown' || change.to !== 'healthy').slice(-5) ?? [];
+export function lastChanges(history) {
+    const last = history?.transitions.filter(change => change.from !== 'unknown' || change.to !== 'healthy').slice(-5) ?? [];
     return last.length > 0 && h('details', { id: 'last-changes' },
         h('summary', {}, `The health of this node last changed ${ago(last.at(-1).time)}`),
         recentChanges(null, last));

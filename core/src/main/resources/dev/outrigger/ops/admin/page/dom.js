@@ -1,4 +1,4 @@
-// Creates elements, and replaces only those that have changed, so that focus, selection and open details stay.
+// Creates elements, and changes only what differs, so that focus, selection and open details stay.
 
 const SVG = ['svg', 'path', 'line', 'text'];
 const SCRIPT = /^(javascript|vbscript|data):$/;
@@ -36,46 +36,69 @@ export function h(tag, attributes = {}, ...children) {
     return element;
 }
 
-/** Shows elements in a container. Details stay open or closed, also if they move. */
+/**
+ * Shows elements in a container. Details stay open or closed, also if they move. The focus stays too. If its element is gone, it goes to the
+ * beginning of the content.
+ */
 export function show(container, ...elements) {
     const wanted = elements.flat(3).filter(Boolean);
     for (const details of wanted.flatMap(element => withDescendants(element, 'details[id]'))) {
         details.open = document.getElementById(details.id)?.open ?? details.open;
     }
-    replaceChanged(container, wanted);
+    const focused = document.activeElement;
+    updateChildren(container, wanted);
+    if (document.activeElement !== focused) {
+        (focused.isConnected ? focused : document.getElementById('main')).focus({ preventScroll: true });
+    }
 }
 
 const withDescendants = (element, selector) => [...(element.matches(selector) ? [element] : []), ...element.querySelectorAll(selector)];
 
-function replaceChanged(container, wanted) {
-    wanted.forEach((element, i) => {
-        const old = container.children[i];
-        if (old) {
-            update(old, element);
-        } else {
-            container.append(element);
-        }
+/**
+ * Returns what makes a node the same as an earlier one. A row keeps to its id or its data attributes, and a button to its name, so that the
+ * focus never comes to rest on another action.
+ */
+function keyOf(node) {
+    if (node.nodeType === Node.TEXT_NODE) {
+        return '';
+    }
+    const name = node.localName === 'button' ? node.getAttribute('aria-label') ?? node.textContent : node.getAttribute('href');
+    return JSON.stringify([node.localName, node.id, node.dataset, name ?? (Object.keys(node.dataset).length > 0 || node.classList[0])]);
+}
+
+function updateChildren(parent, wanted) {
+    const unused = new Map();
+    for (const child of parent.childNodes) {
+        const key = keyOf(child);
+        unused.set(key, unused.get(key) ?? []).get(key).push(child);
+    }
+    const children = wanted.map(node => {
+        const old = unused.get(keyOf(node))?.shift();
+        return old ? update(old, node) : node;
     });
-    while (container.children.length > wanted.length) {
-        container.lastElementChild.remove();
+    [...unused.values()].flat().forEach(child => child.remove());
+    let next = parent.firstChild;
+    for (const child of children) {
+        if (child === next) {
+            next = next.nextSibling;
+        } else {
+            parent.insertBefore(child, next);
+        }
     }
 }
 
-function update(old, element) {
-    if (old.isEqualNode(element)) {
-        // Buttons that look the same may act on other data now.
-        const buttons = withDescendants(element, 'button');
-        withDescendants(old, 'button').forEach((button, i) => {
-            button.onclick = buttons[i].onclick;
-        });
-        return;
+function update(old, node) {
+    if (old.nodeType === Node.TEXT_NODE) {
+        if (old.data !== node.data) {
+            old.data = node.data;
+        }
+        return old;
     }
-    const sameBox = old.cloneNode(false).isEqualNode(element.cloneNode(false));
-    if (sameBox && hasOnlyElements(old) && hasOnlyElements(element)) {
-        replaceChanged(old, [...element.children]);
-    } else {
-        old.replaceWith(element);
-    }
+    old.getAttributeNames().filter(name => !node.hasAttribute(name)).forEach(name => old.removeAttribute(name));
+    [...node.attributes].filter(({ name, value }) => old.getAttribute(name) !== value).forEach(({ name, value }) => old.setAttribute(name, value));
+    // A button that looks the same may act on other data now.
+    old.onclick = node.onclick;
+    old.onsubmit = node.onsubmit;
+    updateChildren(old, [...node.childNodes]);
+    return old;
 }
-
-const hasOnlyElements = element => element.children.length > 0 && element.children.length === element.childNodes.length;

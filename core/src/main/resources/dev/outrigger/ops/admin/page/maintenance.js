@@ -1,6 +1,6 @@
 // Begins and ends the maintenance of this node.
 
-import { send } from './api.js';
+import { readAgain, send } from './api.js';
 import { h, printable } from './dom.js';
 
 /** @typedef {{ node_id: string, lifecycle: string, may_write: boolean, maintenance?: boolean }} Status maintenance is absent unless it is enabled */
@@ -58,16 +58,18 @@ function ask(question, verb, act, content) {
     dialog.addEventListener('cancel', event => fields.disabled && event.preventDefault());
     dialog.addEventListener('submit', async event => {
         event.preventDefault();
+        const focused = /** @type {HTMLElement} */ (document.activeElement);
         fields.disabled = true;
         try {
             await act();
             dialog.close();
-            dispatchEvent(new Event('statuschange'));
+            readAgain();
         } catch (error) {
             problem.textContent = printable(error instanceof Error ? error.message : String(error));
             problem.hidden = false;
         }
         fields.disabled = false;
+        focused.focus(); // It lost the focus when it was disabled.
     });
     document.body.append(dialog);
     dialog.showModal();

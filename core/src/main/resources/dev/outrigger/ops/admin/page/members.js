@@ -1,6 +1,7 @@
 // All members of the cluster, as the node sees them that this page comes from.
 
 import { h } from './dom.js';
+import { duration } from './text.js';
 import { word } from './verdict.js';
 
 const UNKNOWN = '–';
@@ -11,13 +12,20 @@ export const pagesOfMembers = connections =>
         .filter(client => client.kind === 'peer')
         .map(client => [client.name, client.url]));
 
-export const members = ({ status: { cluster }, connections }) =>
-    h('table', { id: 'members', class: 'cards' },
-        h('caption', {}, 'Members'),
-        h('thead', {}, h('tr', {}, ['Member', 'Health', 'Traffic', 'Shards', 'Safe to restart'].map(name => h('th', { scope: 'col' }, name)))),
-        h('tbody', {}, cluster.nodes.map(node => row(cluster, node, pagesOfMembers(connections)[node.address]))));
+/** Returns the members whose problem advises to wait for a job. */
+export const waitsForJob = ({ problems = [] }) => problems.filter(({ reason }) => reason.startsWith('pause:')).map(({ member }) => member);
 
-function row({ self, not_well }, node, page) {
+/** That advice overrules the answer about the replicas, which may be some seconds older. */
+export const isRestartSafe = (status, node) => (waitsForJob(status).includes(node.address) ? false : node.restart_safe);
+
+export const members = ({ status, connections }) =>
+    h('table', { id: 'members', class: status.cluster.members_age_seconds ? 'cards old' : 'cards' },
+        h('caption', {}, 'Members', status.cluster.members_age_seconds && `, as the host listed them ${duration(status.cluster.members_age_seconds)} ago`),
+        h('thead', {}, h('tr', {}, ['Member', 'Health', 'Traffic', 'Shards', 'Safe to restart'].map(name => h('th', { scope: 'col' }, name)))),
+        h('tbody', {}, status.cluster.nodes.map(node => row(status, node, pagesOfMembers(connections)[node.address]))));
+
+function row(status, node, page) {
+    const { self, not_well } = status.cluster;
     // A member that only lacks the replicas of another one needs no help.
     const isFine = node.health === 'degraded' && !not_well.some(other => other.address === node.address);
     return h('tr', { 'data-member': node.address },
@@ -27,7 +35,7 @@ function row({ self, not_well }, node, page) {
         h('td', {}, word(!node.answers ? 'silent' : node.away ? node.status : isFine ? 'healthy' : node.health)),
         h('td', { class: (node.ready === false || node.takes_traffic === false) && !node.away ? null : 'fine' }, node.away ? UNKNOWN : traffic(node)),
         h('td', {}, node.away ? UNKNOWN : shards(node, isFine)),
-        h('td', { 'data-label': 'safe to restart' }, node.away ? UNKNOWN : restart(node)));
+        h('td', { 'data-label': 'safe to restart' }, node.away ? UNKNOWN : restart(isRestartSafe(status, node))));
 }
 
 const traffic = ({ ready, takes_traffic: takesTraffic }) =>
@@ -40,4 +48,4 @@ function shards({ leading, open, impaired }, isFine) {
     return `leads ${leading} of ${open}${impaired ? `, ${impaired} ${isFine ? 'missing a replica' : 'with a problem'}` : ''}`;
 }
 
-const restart = ({ restart_safe: safe }) => (safe == null ? UNKNOWN : safe ? 'yes' : h('b', { class: 'no' }, 'no'));
+const restart = safe => (safe == null ? UNKNOWN : safe ? 'yes' : h('b', { class: 'no' }, 'no'));

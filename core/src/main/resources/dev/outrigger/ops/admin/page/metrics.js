@@ -5,6 +5,9 @@ import { bytes } from './text.js';
 
 const MAX_AGE_MILLIS = 3600 * 1000;
 
+/** The beginning of the keys under which the browser stores the points. */
+const KEY = `outrigger ${location.pathname} `;
+
 const number = value => value.toLocaleString('en', { maximumFractionDigits: value < 10 ? 2 : 0 });
 
 const percent = value => `${(value * 100).toFixed(1)} %`;
@@ -59,21 +62,42 @@ const SERIES = [
         rate: name.endsWith('_total'),
         format: formatOf(name),
     })),
-].map(series => ({ ...series, points: [], last: null }));
+].map(series => ({ ...series, points: [], last: null, current: null }));
 
 const QUERY = SERIES.flatMap(series => series.metrics).map(({ name }) => `name[]=${name}`).join('&');
 
 /** Returns the series that the node has. */
 export const history = () => SERIES.filter(series => series.points.length > 1);
 
+/** Counts the processes and sign-ins that have ended, so that a late answer is dropped. */
+let generation = 0;
+
+/** Returns the document of the current values, if the node has metrics. Reading it adds a point to each series. */
+export const samples = ({ status, routes }, options) =>
+    (routes.includes('GET metrics') ? { metrics: { path: 'metrics', seconds: 5, read: () => sample(status.node_id), ...options } } : {});
+
 /** Asks the node for the current values. */
 export async function sample(node) {
+    const asked = generation;
     const response = await request(`metrics?${QUERY}`, { headers: { Accept: 'text/plain' } }).catch(() => null);
     const text = response?.ok ? await response.text().catch(() => '') : '';
     const lines = text.split('\n').filter(line => !line.startsWith('#'));
-    for (const series of SERIES) {
-        withHistory(series, `outrigger ${location.pathname} ${node} ${series.metrics[0].name}`, () => add(series, lines));
+    if (asked === generation) {
+        SERIES.forEach(series => withHistory(series, `${KEY}${node} ${series.metrics[0].name}`, () => add(series, lines)));
     }
+    return true;
+}
+
+/** The points stay as history, but none is the current value, and no rate is computed from them. */
+export function forgetCurrentValues() {
+    generation++;
+    SERIES.forEach(series => Object.assign(series, { last: null, current: null }));
+}
+
+/** Forgets the points that were read with a token. */
+export function forgetHistory() {
+    SERIES.forEach(series => Object.assign(series, { points: [] }));
+    Object.keys(sessionStorage).filter(key => key.startsWith(KEY)).forEach(key => sessionStorage.removeItem(key));
 }
 
 /** Continues the points of an earlier visit, and stores them. What needs a token is kept no longer than the tab. */
@@ -105,6 +129,7 @@ const valuesOf = ({ name, label = '', scale = 1 }, lines) => lines
     .map(line => scale * Number(line.slice(line.lastIndexOf('}') + 1).trim().split(' ').at(line.includes('}') ? 0 : 1)));
 
 function add(series, lines) {
+    series.current = null;
     const metric = series.metrics.find(candidate => valuesOf(candidate, lines).length > 0);
     if (!metric) {
         return;
@@ -116,5 +141,6 @@ function add(series, lines) {
         return;
     }
     const value = series.rate ? Math.max(0, ((now.value - before.value) * 1000) / (now.time - before.time)) : now.value;
+    series.current = value;
     series.points.push({ time: now.time, value });
 }

@@ -1,28 +1,27 @@
 // The first view: running jobs and problems come first, and what is healthy is folded away.
 
 import { chart } from './chart.js';
-import { lastChanges } from './checks.js';
+import { changes, lastChanges } from './checks.js';
 import { h } from './dom.js';
-import { facts } from './facts.js';
+import { facts, safety } from './facts.js';
 import { maintenance } from './maintenance.js';
 import { members, pagesOfMembers } from './members.js';
-import { history } from './metrics.js';
+import { history, samples } from './metrics.js';
 import { probes } from './probes.js';
 import { problems } from './problems.js';
 import { count } from './text.js';
 
 export const title = 'Overview';
 
-/** @type {(state: any) => Record<string, string>} */
-export const documents = state => (state.status && state.extension?.overview.documents()) ?? {};
+/** @type {(state: any) => import('./documents.js').Wanted} */
+export const documents = state => (state.status
+    ? { ...changes(state, 30), ...safety(state), ...samples(state), ...state.extension?.overview.documents() }
+    : {});
 
-/** @type {(state: any) => Record<string, string>} */
+/** @type {(state: any) => import('./documents.js').Wanted} */
 export const followUps = state => (state.status && state.extension?.overview.followUps(state)) ?? {};
 
 export function render(state) {
-    if (!state.status && !state.ready) {
-        return otherMembers(pagesOfMembers(state.connections));
-    }
     return [
         state.status && state.extension?.runningJobs(state),
         problems(state),
@@ -39,11 +38,13 @@ export function render(state) {
 }
 
 /** Tells where to go on while this node does not answer. */
-const otherMembers = pages =>
-    h('p', { class: 'note next' },
+export function whereToGoOn({ connections }) {
+    const pages = Object.entries(pagesOfMembers(connections));
+    return h('p', { class: 'note next' },
         'Check that the process is running, and read its log. ',
-        Object.keys(pages).length > 0 && 'Or open the page of another member: ',
-        Object.entries(pages).map(([name, page]) => [h('a', { href: page }, name), ' ']));
+        pages.length > 0 && 'Or open the page of another member: ',
+        pages.map(([name, page]) => [h('a', { href: page }, name), ' ']));
+}
 
 function passingChecks({ checks }) {
     const names = Object.keys(checks).filter(name => checks[name].status === 'healthy');

@@ -1,6 +1,6 @@
-// Repeats requests while somebody looks at the page. A hidden tab costs the node nothing.
+// Learns of a change of the node's health at once, while somebody looks at the page.
 
-import { read, request } from './api.js';
+import { request } from './api.js';
 
 const WAIT_SECONDS = 30;
 
@@ -11,16 +11,7 @@ const visible = () =>
         ? new Promise(resolve => document.addEventListener('visibilitychange', resolve, { once: true }))
         : Promise.resolve();
 
-/** Calls a task at once, and then again and again with a pause. */
-export async function repeat(seconds, task) {
-    for (;;) {
-        await visible();
-        await task();
-        await pause(seconds);
-    }
-}
-
-/** Passes the health of the node to a task, now and after each change. The node holds the request until then, without a thread. */
+/** Calls a task after each change. The node holds the request until then, without a thread. */
 export async function onVerdictChange(task) {
     let tag = null;
     for (;;) {
@@ -28,11 +19,15 @@ export async function onVerdictChange(task) {
         try {
             const headers = tag ? { 'If-None-Match': tag, Prefer: `wait=${WAIT_SECONDS}` } : {};
             const response = await request('health?shards=false', { headers });
-            if (response.status !== 304) {
-                task(await read(response));
+            await response.text();
+            if (tag && response.status !== 304) {
+                task();
             }
             tag = response.headers.get('ETag');
         } catch {
+            if (tag) {
+                task(); // The process may have ended.
+            }
             tag = null;
         }
         await pause(tag ? 0.2 : 2);

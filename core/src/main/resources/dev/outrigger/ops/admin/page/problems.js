@@ -50,7 +50,7 @@ function problem({ members, problems, reason, message, action, link }, view) {
     // A message may have many sentences, of which only the first is a heading.
     const end = message.indexOf('. ') + 1 || message.length;
     const [first, rest] = [message.slice(0, end), message.slice(end)];
-    return h('li', {},
+    return h('li', { 'data-problem': `${names} ${reason}` },
         h('h2', {}, names && h('b', {}, `${names} `), subject ? `${subject}: ${first}` : first, rest && h('span', {}, rest)),
         beginnings(problems),
         action && h('p', { class: 'next' }, members.length > 1 && 'For each: ', action,

@@ -10,7 +10,7 @@ import { count } from './text.js';
  * @typedef {{ named: boolean, total: number, conditions: Record<string, number> }} Counts
  * @typedef {{ key: string, tone: string, word: string, legend: string }} Condition
  * @typedef {{ shard: Shard, condition: Condition }} Entry
- * @typedef {{ status: { shards: Counts }, routes: string[], errors: Record<string, Error | undefined>, replicas?: { shards?: Replicas[] } } & Record<string, any>} State
+ * @typedef {{ status: { shards: Counts, cluster?: { nodes: { address: string, away: boolean }[] } }, routes: string[], errors: Record<string, Error | undefined>, replicas?: { shards?: Replicas[] } } & Record<string, any>} State
  *     it also has a health document under the key of each condition
  */
 
@@ -49,11 +49,18 @@ export const documents = (state, first, after = '') =>
         return [key, `health?shard_condition=${key}&limit=${PAGE + 1}&after=${start}`];
     }));
 
-/** @type {(state: State, first?: string) => Record<string, string>} */
+/** @type {(state: State, first?: string) => import('./documents.js').Wanted} */
 export function followUps(state, first) {
     const ids = entriesOf(state, first).slice(0, PAGE).map(({ shard }) => shard.id);
-    return ids.length > 0 && state.routes.includes(`GET ${SAFETY}`) ? { replicas: `${SAFETY}?shards=${ids}` } : {};
+    return ids.length > 0 && state.routes.includes(`GET ${SAFETY}`) ? { replicas: { path: `${SAFETY}?shards=${ids}`, subject: SAFETY } } : {};
 }
+
+/**
+ * Tells whether all lists are there. A part of them could lack the worst shards.
+ *
+ * @type {(state: State, first?: string) => boolean}
+ */
+const isListed = (state, first) => conditionsFrom(first).every(({ key }) => state[key]?.shards);
 
 /**
  * A shard whose condition changes between the requests can be in two lists. It is shown once.
@@ -62,7 +69,7 @@ export function followUps(state, first) {
  */
 function entriesOf(state, first) {
     const entries = new Map();
-    for (const condition of conditionsFrom(first)) {
+    for (const condition of isListed(state, first) ? conditionsFrom(first) : []) {
         for (const shard of state[condition.key]?.shards ?? []) {
             entries.set(shard.id, entries.get(shard.id) ?? { shard, condition });
         }
@@ -77,14 +84,14 @@ export function render(state, first) {
         return [h('p', { id: 'no-shards', class: 'note' }, 'This node has no shards at the moment.')];
     }
     const keys = conditionsFrom(first).map(({ key }) => key);
-    const isListed = keys.every(key => state[key]?.shards); // A part of the lists could lack the worst shards.
-    const entries = isListed ? entriesOf(state, first) : [];
+    const entries = entriesOf(state, first);
+    const away = (state.status.cluster?.nodes ?? []).filter(node => node.away).map(node => node.address);
     const last = entries.length > PAGE && entries[PAGE - 1];
     return [
-        map(counts),
+        map(counts, away),
         failures(state, keys).map(message => h('p', { class: 'note word bad' }, message)),
         entries.length > 0 && table(entries.slice(0, PAGE), counts, state.replicas?.shards ?? []),
-        isListed && first && entries.length === 0 && h('p', { class: 'note' }, 'There are no further shards.'),
+        isListed(state, first) && first && entries.length === 0 && h('p', { class: 'note' }, 'There are no further shards.'),
         (first || last) && h('p', { class: 'bar' },
             first && h('a', { href: '#/shards' }, 'First shards'),
             last && h('a', { href: `#/shards/${last.condition.key}/${last.shard.id}` }, 'Next shards')),
@@ -107,13 +114,15 @@ const openOf = ({ conditions }) => Object.values(conditions).reduce((sum, number
 /**
  * Returns squares for the shards, and their exact numbers. The squares are rounded up, so that one shard among 100,000 still has one.
  *
- * @type {(counts: Counts) => Element}
+ * A replica knows only its own state. While members are away, the banner counts the shards that have lost a replica, which may be healthy here.
+ *
+ * @type {(counts: Counts, away: string[]) => Element}
  */
-function map(counts) {
+function map(counts, away) {
     const { named, total, conditions } = counts;
     const open = openOf(counts);
     const groups = [
-        ...CONDITIONS.map(({ key, tone, legend }) => ({ tone, legend, number: conditions[key], link: `#/shards/${key}` })),
+        ...CONDITIONS.map(({ key, tone, legend }) => ({ tone, legend: away.length > 0 ? `${legend} on this node` : legend, number: conditions[key], link: `#/shards/${key}` })),
         { tone: 'elsewhere', legend: 'not on this node', number: total - open, link: '' },
     ].filter(group => group.number > 0).map(group => ({ ...group, text: `${digits(group.number)} ${group.legend}` }));
     const perSquare = Math.ceil(total / MAX_SQUARES);
@@ -124,7 +133,9 @@ function map(counts) {
         h('div', { id: 'map', 'aria-hidden': 'true' },
             groups.map(({ tone, number }) => Array.from({ length: Math.ceil(number / perSquare) }, () => h('span', { class: tone })))),
         h('ul', { id: 'legend' }, groups.map(({ tone, text, link }) =>
-            h('li', { class: `word ${tone}` }, link && open > PAGE ? h('a', { href: link }, text) : text))));
+            h('li', { class: `word ${tone}` }, link && open > PAGE ? h('a', { href: link }, text) : text))),
+        away.length > 0 && conditions.healthy > 0
+            && h('p', { class: 'soft' }, `A shard that is healthy on this node can still lack its replica on ${away.join(', ')}.`));
 }
 
 /** @type {(entries: Entry[], counts: Counts, replicas: Replicas[]) => Element} */

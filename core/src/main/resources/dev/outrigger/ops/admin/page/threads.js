@@ -2,7 +2,7 @@
 
 import { readAgain, request } from './api.js';
 import { h } from './dom.js';
-import { count } from './text.js';
+import { count, dateTime } from './text.js';
 
 export const title = 'Threads';
 
@@ -13,28 +13,29 @@ const SECONDS = 10;
 const recording = { runs: false, note: 'Saves a flight recording that you can open in JDK Mission Control.' };
 
 /** Reading all stacks stops the process for a moment, so it is done only when somebody asks. */
-export const isManual = true;
+const DUMP = { path: 'admin/threads', seconds: 30, isManual: true };
 
 export const isHere = ({ status, routes }) => Boolean(status) && ROUTES.some(route => routes.includes(route));
 
-export const documents = ({ routes }) => (routes.includes(ROUTES[0]) ? { threads: 'admin/threads' } : {});
+export const documents = ({ routes }) => (routes.includes(ROUTES[0]) ? { threads: DUMP } : {});
 
-export function render({ threads, routes, status }) {
+export function render({ threads, routes, status, errors, readAt }) {
     return [
         routes.includes(ROUTES[1]) && status?.may_write && h('p', { class: 'bar' },
             h('button', { disabled: recording.runs, onclick: record }, `Record ${SECONDS} s`),
             h('span', { id: 'recording', class: 'soft', role: 'status' }, recording.note)),
-        threads && h('p', { class: 'bar' },
+        (threads || errors.threads) && h('p', { id: 'dump', class: 'bar' },
             h('button', { onclick: readAgain }, 'Refresh'),
-            threads.deadlocked.length
+            errors.threads ? h('span', { class: 'no' }, errors.threads.message) : threads.deadlocked.length
                 ? h('span', { class: 'word bad' }, `${count(threads.deadlocked.length, 'thread')} in a deadlock`)
-                : `${count(threads.threads.length, 'thread')}, no deadlock`),
+                : `${count(threads.threads.length, 'thread')}, no deadlock`,
+            threads && h('span', { class: 'soft' }, `as of ${dateTime(readAt.threads)}`)),
         threads && h('ul', { id: 'threads' }, threads.threads.map(thread)),
     ];
 }
 
 const thread = ({ id, name, state, deadlocked, lock, stack }) =>
-    h('li', {}, h('details', { id: `thread-${id}`, open: deadlocked },
+    h('li', { 'data-thread': id }, h('details', { id: `thread-${id}`, open: deadlocked },
         h('summary', {}, name, ' ', h('span', { class: deadlocked ? 'word bad' : 'soft' }, deadlocked ? 'deadlocked' : state.replace('_', ' '))),
         lock && h('p', {}, `waits for ${lock}`),
         h('pre', { tabindex: '0' }, stack.join('\n') || 'no stack')));

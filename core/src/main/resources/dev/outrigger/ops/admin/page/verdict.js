@@ -1,6 +1,7 @@
 // The health of a node as a colour and a word.
 
 import { h } from './dom.js';
+import { isRefusal } from './token.js';
 
 const VERDICTS = {
     healthy: ['good', 'Healthy'],
@@ -39,30 +40,51 @@ const isOnlyRecovering = ({ shards, health, cluster, problems = [] }) =>
     shards?.only_recovering && health === 'degraded' && problems.every(({ member }) => !cluster || member === cluster.self);
 
 /** Returns colour, word and reason of the verdict on top of the page. */
-export function verdict({ status, ready, takesTraffic }) {
-    if (!status && !ready) {
-        return { tone: 'bad', title: 'No answer', reason: 'This node does not answer. Check that it is running, and that this browser can reach it. The page keeps trying.' };
+export function verdict(state) {
+    const { status, ready, errors, old } = state;
+    if (old.includes('status') || old.includes('ready')) {
+        return { tone: 'unknown', title: 'Not up to date', reason: 'The page asks the node only while its tab is visible.' };
     }
-    if (status) {
-        const notReady = status.maintenance && status.health === 'healthy' ? MAINTENANCE : NOT_READY;
-        const refuses = status.ready && status.takes_traffic === false;
-        const health = refuses ? REFUSES_TRAFFIC : VERDICTS[status.health];
-        const shown = STAGES[status.lifecycle] ?? (isOnlyRecovering(status) ? RECOVERING : status.ready || status.health === 'error' ? health : notReady);
-        const [tone, title] = shown;
-        const { headline } = status;
-        const maintenance = status.maintenance && shown !== MAINTENANCE && 'This node is in maintenance';
-        const traffic = status.maintenance ? IN_MAINTENANCE
-            : !status.ready ? UNREADY
-            : refuses ? REFUSING : status.health === 'healthy' && !headline ? '' : READY;
-        const reason = [maintenance, traffic, status.short_message].filter(Boolean).join('. ');
-        return headline && tone === 'good'
-            ? { tone: 'warn', title: headline, reason: `All checks pass. ${reason}` }
-            : { tone, title: [title, headline].filter(Boolean).join('. '), reason };
+    return status ? ofStatus(status) : ready ? ofProbes(state) : withoutAnswer(errors);
+}
+
+function withoutAnswer({ status: error, ready }) {
+    if (!error || (isRefusal(error) && !ready)) {
+        return { tone: 'unknown', title: 'Loading…' };
     }
-    if (ready.ok && takesTraffic === false) {
+    return isRefusal(error) && isRefusal(ready)
+        ? { tone: 'unknown', title: 'Not signed in' }
+        : { tone: 'bad', title: 'No answer', reason: `${(isRefusal(error) ? ready : error).message} The page keeps trying.` };
+}
+
+function ofStatus(status) {
+    const notReady = status.maintenance && status.health === 'healthy' ? MAINTENANCE : NOT_READY;
+    const refuses = status.ready && status.takes_traffic === false;
+    const health = refuses ? REFUSES_TRAFFIC : VERDICTS[status.health];
+    const shown = STAGES[status.lifecycle] ?? (isOnlyRecovering(status) ? RECOVERING : status.ready || status.health === 'error' ? health : notReady);
+    const [tone, title] = shown;
+    const { headline } = status;
+    const maintenance = status.maintenance && shown !== MAINTENANCE && 'This node is in maintenance';
+    const traffic = status.maintenance ? IN_MAINTENANCE
+        : !status.ready ? UNREADY
+        : refuses ? REFUSING : status.health === 'healthy' && !headline ? '' : READY;
+    const reason = [maintenance, traffic, status.short_message].filter(Boolean).join('. ');
+    return headline && tone === 'good'
+        ? { tone: 'warn', title: headline, reason: `All checks pass. ${reason}` }
+        : { tone, title: [title, headline].filter(Boolean).join('. '), reason };
+}
+
+/** Never green: the probes do not tell of the cluster, or that data may be lost. */
+function ofProbes({ ready, takesTraffic, health, errors }) {
+    if (!ready.ok) {
+        return { tone: 'bad', title: 'Not ready', reason: UNREADY };
+    }
+    if (takesTraffic === false) {
         return { tone: REFUSES_TRAFFIC[0], title: REFUSES_TRAFFIC[1], reason: REFUSING };
     }
-    return ready.ok
-        ? { tone: 'good', title: 'Ready', reason: READY }
-        : { tone: 'bad', title: 'Not ready', reason: UNREADY };
+    const failing = Object.entries(health?.checks ?? {}).filter(([, check]) => !['healthy', 'unknown'].includes(check.status)).map(([name]) => name);
+    const more = isRefusal(errors.status) ? 'Sign in to see' : 'Its status cannot be read, so the page does not know';
+    return failing.length > 0 || health?.status === 'degraded'
+        ? { tone: 'warn', title: 'Degraded', reason: `${READY}. ${failing.length > 0 ? `Failing: ${failing.join(', ')}. ` : ''}${more} what is wrong` }
+        : { tone: 'unknown', title: 'Ready', reason: `${READY}. ${more} whether all is well` };
 }

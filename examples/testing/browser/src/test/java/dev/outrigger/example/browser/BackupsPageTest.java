@@ -249,6 +249,7 @@ class BackupsPageTest {
         write("old", "orders");
         start("node-1");
         backUp(SCHEDULED, "near");
+        backUp("newer", "near");
         open("#/backups", row(SCHEDULED));
 
         for (String verb : List.of("Restore", "Delete")) {
@@ -505,6 +506,17 @@ class BackupsPageTest {
         start("node-1");
         open("#/backups", "#policies");
         awaitText("#policies", "Nothing, while backups are paused.");
+    }
+
+    @Test
+    void minutesInTheHostsCodeAreNoMistake() throws Exception {
+        write("old", "orders");
+        policies = List.of(BackupPolicy.at(location("far")).backupEvery(Duration.ofMinutes(1), Duration.ZERO));
+        start("node-1");
+
+        open("#/backups", "#policies");
+
+        assertThat(browser.text("#view")).doesNotContain("month");
     }
 
     @Test

@@ -186,6 +186,36 @@ class RunningJobsPageTest {
     }
 
     @Test
+    void aCancellationThatFailsSaysWhy() throws IOException {
+        startWithBackups(4);
+        throttle = Throttle.bytesPerSecond(BYTES_PER_SECOND);
+        backUp("noon", "?wait=0");
+        open();
+        awaitText("#running", "Back up noon");
+        browser.clickOn("#running a");
+        awaitText("#job", "Cancel the job");
+        browser.run("""
+                const fetch = window.fetch;
+                window.fetch = async (url, options) => {
+                    if (!url.pathname.endsWith('/cancel')) {
+                        return fetch(url, options);
+                    }
+                    window.fetch = fetch;
+                    return Response.json({ error: 'The node is busy.' }, { status: 503 });
+                };
+                """);
+
+        browser.click("Cancel the job…");
+        browser.await(() -> browser.canClick("Cancel the job"));
+        browser.click("Cancel the job");
+        awaitText("dialog", "The node is busy");
+        browser.lookAt("cancel-failed");
+
+        browser.click("Cancel the job");
+        awaitText("#job", "canceled");
+    }
+
+    @Test
     void theIdleOverviewDoesNotReadTheBackupsWithEachLookAtTheJobs() throws IOException {
         startWithBackups(4);
         open();

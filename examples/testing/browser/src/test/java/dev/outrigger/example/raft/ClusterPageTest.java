@@ -141,6 +141,9 @@ class ClusterPageTest {
                 "Safe to restart? No Keep n1, n2 running");
         assertThat(browser.text("#problems .since")).startsWith("since ");
         updateManual();
+        browser.click("Shards");
+        browser.await(() -> browser.text("#legend").contains(" on this node"));
+        browser.lookAt("stopped-member-shards");
         cluster.start("n3");
     }
 
