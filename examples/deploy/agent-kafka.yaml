@@ -158,3 +158,16 @@ spec:
   ports:
     - name: clients
       port: 9092
+---
+# Kubernetes evicts one member at a time, and the next one when the first is ready again. A broker is ready before its replicas have
+# caught up, so writes with acks=all can fail meanwhile. To avoid that, drain the next machine only when all replicas are in sync.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: kafka
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: IfHealthyBudget # AlwaysAllow would evict all members while they wait for a quorum.
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: kafka

@@ -60,6 +60,8 @@ spec:
               value: quorumListenOnAllIPs=true # The name of a new pod may not resolve yet.
             - name: ZOO_DATA_LOG_DIR
               value: /data
+            - name: ZOO_AUTOPURGE_PURGEINTERVAL # in hours. By default, old snapshots and logs stay until the volume is full.
+              value: "1"
           ports:
             - name: clients
               containerPort: 2181
@@ -140,3 +142,15 @@ spec:
   ports:
     - name: clients
       port: 2181
+---
+# Kubernetes evicts one member at a time, and the next one when the first is ready again.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: zookeeper
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: IfHealthyBudget # AlwaysAllow would evict all members while they wait for a quorum.
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: zookeeper

@@ -3,6 +3,7 @@
 #   kubectl create secret generic kv-node-tokens --from-literal=tokens="prometheus read $token
 #   operator write $(openssl rand -hex 24)"
 #   kubectl create secret generic kv-node-prometheus --from-literal=token="$token"
+# There is no PodDisruptionBudget, because it could only block the drain of the pod's machine. agent-zookeeper.yaml has one for a cluster.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -125,17 +126,6 @@ spec:
     - name: ops
       port: 8080
       targetPort: ops
----
-# One pod at a time may be evicted, for example when a machine is drained.
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: kv-node
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: kv-node
 ---
 # RESP has no password: only pods with a label reach it. Probes of the kubelet come from the pod's machine, which is always allowed.
 apiVersion: networking.k8s.io/v1

@@ -15,7 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.UUID;
 
-/** A real etcd, API server and controller manager on loopback. There is no scheduler and no kubelet, so each pod stays pending. */
+/** A real etcd, API server and controller manager on loopback. There is no scheduler and no kubelet, so each pod stays pending until a test sets its status. */
 final class ControlPlane implements AutoCloseable {
 
     private final Path directory;
@@ -57,7 +57,7 @@ final class ControlPlane implements AutoCloseable {
                                 .as(api::output)
                                 .isEqualTo("ok"));
         serve("kube-controller-manager --kubeconfig=kubeconfig --secure-port=0 --leader-elect=false"
-                + " --controllers=statefulset,serviceaccount,pvc-protection");
+                + " --controllers=statefulset,disruption,serviceaccount,pvc-protection");
     }
 
     /** Runs kubectl, which must succeed, and returns its output. */

@@ -22,11 +22,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Submits all manifests to a real API server, in namespaces that enforce the Pod Security level {@code restricted}. That level refuses only pods,
- * not their templates, so the real controller of StatefulSets creates the pods.
+ * not their templates, so the real controller of StatefulSets creates the pods. The real controller of disruption budgets decides which of them
+ * may be evicted.
  */
 @Tag("slow")
 class PodSecurityTest {
@@ -79,6 +81,63 @@ class PodSecurityTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "agent-kafka.yaml, kafka-0, kafka-1, kafka-2",
+        "agent-zookeeper.yaml, zookeeper-1, zookeeper-2, zookeeper-3"
+    })
+    void theMembersOfAClusterAreEvictedOneAtATime(String file, String first, String second, String third)
+            throws IOException {
+        Pods pods = apply(example(file));
+        pods.setReady(true, first, second, third);
+        pods.awaitBudget(3, 1);
+
+        pods.assertEvicted(first);
+        pods.assertProtected(second, third);
+
+        pods.setReady(false, first);
+        pods.awaitBudget(2, 0);
+        pods.assertProtected(second, third);
+
+        pods.setReady(true, first);
+        pods.awaitBudget(3, 1);
+        pods.assertEvicted(second);
+        pods.assertProtected(first, third);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "agent-kafka.yaml, kafka-0, kafka-1, kafka-2",
+        "agent-zookeeper.yaml, zookeeper-1, zookeeper-2, zookeeper-3"
+    })
+    void anUnreadyMemberIsEvictedOnlyWhileTheOthersHaveAQuorum(String file, String first, String second, String third)
+            throws IOException {
+        Pods pods = apply(example(file));
+        pods.setReady(false, first, second);
+        pods.setReady(true, third);
+        pods.awaitBudget(1, 0);
+        pods.assertProtected(first, second, third);
+
+        pods.setReady(true, second);
+        pods.awaitBudget(2, 0);
+
+        pods.assertEvicted(first);
+    }
+
+    @Test
+    void anUnreadySingleNodeDoesNotBlockTheDrainOfItsMachine() throws IOException {
+        Map<String, String> manifests = Map.of(
+                "kv-node-0", example("kubernetes.yaml"),
+                "my-node-0", Tutorial.files(KubernetesTutorialTest.PAGE).get("my-node.yaml"));
+
+        manifests.forEach((pod, manifest) -> {
+            Pods pods = apply(manifest);
+            pods.setReady(false, pod);
+
+            pods.assertEvicted(pod);
+        });
+    }
+
     @Test
     void aTemplateThatAllowsMorePrivilegesGetsNoPod() throws IOException {
         String kubectl = inRestrictedNamespace();
@@ -124,6 +183,16 @@ class PodSecurityTest {
         assertThat(cluster.kubectl(kubectl + "describe secret my-node-s3")).contains("AWS_SECRET_ACCESS_KEY:");
         assertThat(cluster.kubectl("-n staging get secrets,pvc -o name"))
                 .contains("my-node-keys", "my-node-s3", "disk-my-node-0");
+    }
+
+    private static String example(String file) throws IOException {
+        return Files.readString(ProjectFiles.file("examples/deploy/" + file));
+    }
+
+    private static Pods apply(String manifest) {
+        String kubectl = inRestrictedNamespace();
+        cluster.kubectl(kubectl + "apply -f -", manifest);
+        return new Pods(cluster, kubectl.substring(kubectl.indexOf('=') + 1).strip());
     }
 
     /** Creates a namespace, and returns the option that selects it. */

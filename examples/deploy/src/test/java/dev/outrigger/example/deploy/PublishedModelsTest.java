@@ -22,7 +22,9 @@ class PublishedModelsTest {
 
     @Test
     void kubernetesKnowsEachField() throws IOException {
-        assertThat(read("kubernetes.yaml")).hasSize(Manifests.KINDS.size());
+        assertThat(read("kubernetes.yaml"))
+                .map(HasMetadata::getKind)
+                .containsExactly("StatefulSet", "Service", "NetworkPolicy", "ServiceMonitor");
     }
 
     @Test
