@@ -56,10 +56,24 @@ record PekkoSidecar(Cluster cluster, ActorRef region, Map<String, Long> replayed
                 .cluster(this::state)
                 .shards(ShardProvider.named(this::shards))
                 .shardRule(ShardRule.none()) // A member forwards messages while its own shards recover.
-                .whenDrained(() -> CoordinatedShutdown.get(cluster.system())
-                        .runAll(jvmExitReason())
-                        .toCompletableFuture()
-                        .join());
+                .whenDrained(this::stopMember);
+    }
+
+    /**
+     * Runs Pekko's coordinated shutdown, and waits at most for the timeouts of all its phases.
+     *
+     * <p>With {@code exit-jvm = on}, the last task calls {@code System.exit}, which waits for this method. The shutdown
+     * then never completes, and the callbacks of {@code whenTerminated()} may never run. So this method polls.
+     */
+    private void stopMember() throws InterruptedException {
+        CoordinatedShutdown shutdown = CoordinatedShutdown.get(cluster.system());
+        var allPhases = shutdown.runAll(jvmExitReason()).toCompletableFuture();
+        long deadline = System.nanoTime() + shutdown.totalTimeout().toNanos();
+        while (!allPhases.isDone()
+                && !cluster.system().whenTerminated().isCompleted()
+                && System.nanoTime() - deadline < 0) {
+            Thread.sleep(50);
+        }
     }
 
     private List<NamedShard> shards() {

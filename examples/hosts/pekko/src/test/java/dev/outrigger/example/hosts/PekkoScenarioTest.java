@@ -187,6 +187,7 @@ final class PekkoScenarioTest {
 
     private void start(NodeProcess node, NodeProcess seed) {
         List<String> options = new ArrayList<>(TIMING);
+        options.add("-Dpekko.coordinated-shutdown.exit-jvm=on");
         options.add("-Dnode.port=" + node.port());
         options.add("-Dnode.journals=" + journals);
         options.add("-Dpekko.remote.artery.canonical.port=" + memberPorts.get(node));
