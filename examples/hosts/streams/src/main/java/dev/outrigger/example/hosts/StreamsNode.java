@@ -4,19 +4,16 @@ import static dev.outrigger.health.CheckOptions.liveness;
 import static dev.outrigger.health.HealthResult.healthy;
 import static dev.outrigger.health.HealthResult.unhealthy;
 import static org.apache.kafka.streams.CloseOptions.GroupMembershipOperation.LEAVE_GROUP;
+import static org.apache.kafka.streams.CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP;
 
 import dev.outrigger.health.HealthResult;
-import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.metrics.JmxSource;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.settings.Settings;
-import dev.outrigger.shard.NamedShard;
 import dev.outrigger.shard.ShardProvider;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.apache.kafka.streams.CloseOptions;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.KafkaStreams.State;
@@ -29,6 +26,7 @@ import org.apache.kafka.streams.KafkaStreams.State;
 public final class StreamsNode {
 
     private static final String SIDECAR = "sidecar.";
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     private StreamsNode() {}
 
@@ -41,29 +39,26 @@ public final class StreamsNode {
         }
         KafkaStreams streams = WordCounts.create(properties);
         QueryPort.start(streams, properties.get("application.server"));
-        start(properties.get("client.id"), streams, Settings.of(settings));
+        OpsSidecar sidecar = startSidecar(properties.get("client.id"), streams, properties, Settings.of(settings));
+        Runtime.getRuntime().addShutdownHook(new Thread(sidecar::close));
+        streams.start();
         System.out.printf(
                 "Queries http://%s/counts/WORD, sidecar http://127.0.0.1:%s%n",
                 properties.get("application.server"), settings.get("port"));
         Thread.currentThread().join();
     }
 
-    /** Starts a client and its sidecar, and stops both when the JVM ends. */
-    private static void start(String name, KafkaStreams streams, Settings settings) {
-        Restorations restorations = new Restorations();
-        streams.setGlobalStateRestoreListener(restorations);
-        ReadinessGate joined = ReadinessGate.closed("joined", "waiting for the first assignment");
-        CloseOptions leave = CloseOptions.groupMembershipOperation(LEAVE_GROUP).withTimeout(Duration.ofSeconds(10));
-        OpsSidecar sidecar = OpsSidecar.builder(name)
+    /** Starts the sidecar of a client that is not started yet. Closing the sidecar closes the client. */
+    static OpsSidecar startSidecar(String name, KafkaStreams streams, Map<String, ?> properties, Settings settings) {
+        TaskShards shards = TaskShards.of(streams);
+        return OpsSidecar.builder(name)
                 .check("client", liveness(), () -> alive(streams.state()))
-                .gate(joined)
-                .shards(ShardProvider.named(() -> shards(streams, restorations, joined)))
+                .gate(shards.joined())
+                .shards(ShardProvider.named(shards::list))
                 .metrics(JmxSource.of("kafka.streams:*", "kafka.consumer:*"))
-                .whenDrained(() -> streams.close(leave))
+                .whenDrained(() -> close(streams, properties))
                 .settings(settings)
                 .start();
-        Runtime.getRuntime().addShutdownHook(new Thread(sidecar::close));
-        streams.start();
     }
 
     private static HealthResult alive(State state) {
@@ -71,14 +66,14 @@ public final class StreamsNode {
         return works ? healthy() : unhealthy("The client is in the state " + state);
     }
 
-    private static List<NamedShard> shards(KafkaStreams streams, Restorations restorations, ReadinessGate joined) {
-        Stream<NamedShard> tasks = streams.metadataForLocalThreads().stream()
-                .flatMap(thread -> thread.activeTasks().stream())
-                .map(task -> NamedShard.of(task.taskId().toString()).movable());
-        List<NamedShard> shards = Stream.concat(tasks, restorations.shards()).toList();
-        if (!shards.isEmpty() || streams.state() == State.RUNNING) {
-            joined.open(); // From now on, an instance without shards is idle.
-        }
-        return shards;
+    /** Leaves the group, unless the instance is a static member, which is meant to keep its tasks during a restart. */
+    private static void close(KafkaStreams streams, Map<String, ?> properties) throws InterruptedException {
+        boolean isStatic = properties.keySet().stream().anyMatch(key -> key.endsWith("group.instance.id"));
+        CloseOptions options = CloseOptions.groupMembershipOperation(isStatic ? REMAIN_IN_GROUP : LEAVE_GROUP);
+        // The timeout of the options would not do: close() first waits for start(), which restores the global stores.
+        Thread closer = new Thread(() -> streams.close(options), "close-streams");
+        closer.setDaemon(true);
+        closer.start();
+        closer.join(CLOSE_TIMEOUT.toMillis());
     }
 }

@@ -38,7 +38,9 @@ public final class RestoreBrake implements ConsumerInterceptor<byte[], byte[]> {
 
     @Override
     public ConsumerRecords<byte[], byte[]> onConsume(ConsumerRecords<byte[], byte[]> batch) {
-        if (!is(Speed.FULL)) {
+        // Before it restores a window store, Streams reads the last record of each changelog.
+        boolean onlyPeeks = batch.count() == batch.partitions().size();
+        if (!onlyPeeks && !is(Speed.FULL)) {
             await().pollInterval(Duration.ofMillis(500)).forever().until(() -> is(Speed.SLOW) || is(Speed.FULL));
         }
         return batch;

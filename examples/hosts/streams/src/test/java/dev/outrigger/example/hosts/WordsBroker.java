@@ -56,7 +56,9 @@ final class WordsBroker implements AutoCloseable {
                 "listeners", "PLAINTEXT://" + address + ",CONTROLLER://" + controller,
                 "controller.listener.names", "CONTROLLER",
                 "controller.quorum.voters", "1@" + controller,
-                "offsets.topic.replication.factor", "1"));
+                "offsets.topic.replication.factor", "1",
+                "transaction.state.log.replication.factor", "1",
+                "transaction.state.log.min.isr", "1"));
         KafkaRaftServer kafka = new KafkaRaftServer(config, Time.SYSTEM);
         kafka.startup();
         return kafka;
@@ -89,11 +91,19 @@ final class WordsBroker implements AutoCloseable {
         RestoreBrake.set(brake, speed);
     }
 
+    String address() {
+        return address;
+    }
+
     void send(List<String> words, int times) {
+        send(WordCounts.TOPIC, words, times);
+    }
+
+    void send(String topic, List<String> words, int times) {
         try (var producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", address), new StringSerializer(), new StringSerializer())) {
             for (int i = 0; i < times; i++) {
-                words.forEach(word -> producer.send(new ProducerRecord<>(WordCounts.TOPIC, word, "")));
+                words.forEach(word -> producer.send(new ProducerRecord<>(topic, word, "")));
             }
         }
     }
@@ -120,7 +130,7 @@ final class WordsBroker implements AutoCloseable {
         kafka.shutdown();
     }
 
-    private Admin admin() {
+    Admin admin() {
         return Admin.create(Map.of("bootstrap.servers", address));
     }
 }
