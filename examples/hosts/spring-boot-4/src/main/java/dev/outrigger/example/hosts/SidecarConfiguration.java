@@ -31,6 +31,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.ContextClosedEvent;
 
 /** The sidecar, which starts and closes with the application. */
@@ -102,6 +103,7 @@ class SidecarConfiguration {
 
     /** Spring closes this bean after the web server has finished its requests. */
     @Bean
+    @Lazy(false) // With spring.main.lazy-initialization, no other bean would ask for it.
     OpsSidecar runningSidecar(OpsSidecarBuilder sidecar, @Value("${sidecar.port:8081}") int port) {
         return sidecar.listen("127.0.0.1", port).start();
     }

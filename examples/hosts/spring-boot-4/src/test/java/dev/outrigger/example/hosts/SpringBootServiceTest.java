@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.outrigger.example.hosts.check.HostCheck;
 import dev.outrigger.netty.OpsSidecar;
+import dev.outrigger.testing.FreePorts;
+import dev.outrigger.testing.Http;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -44,6 +46,24 @@ final class SpringBootServiceTest {
                 service.getBean(PrometheusMeterRegistry.class)
             };
             HostCheck.run(SidecarConfiguration.class, parts, "jvm_memory_used_bytes");
+        }
+    }
+
+    @Test
+    void theSidecarStartsInKubernetesWithLazyBeansAndAManagementPort() {
+        int port = FreePorts.next();
+        SpringApplication application = new SpringApplication(ServiceWithoutSidecar.class, SidecarConfiguration.class);
+        try (var service = application.run(
+                "--server.port=0",
+                "--sidecar.port=" + port,
+                "--logging.level.root=off",
+                "--spring.main.cloud-platform=kubernetes",
+                "--spring.main.lazy-initialization=true",
+                "--management.server.port=0")) {
+            await().until(() -> Http.status(port, "/ready") == 200);
+
+            assertTrue(Http.get(port, "/health").body().contains("readinessState"));
+            service.getBean(OpsSidecar.class).close(Duration.ZERO);
         }
     }
 
