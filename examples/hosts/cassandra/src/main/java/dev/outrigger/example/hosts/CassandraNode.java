@@ -26,7 +26,10 @@ import java.util.stream.Stream;
 import org.apache.cassandra.db.Keyspace;
 import org.apache.cassandra.dht.Token;
 import org.apache.cassandra.gms.FailureDetector;
+import org.apache.cassandra.locator.AbstractReplicationStrategy;
 import org.apache.cassandra.locator.EndpointsForRange;
+import org.apache.cassandra.locator.InOurDc;
+import org.apache.cassandra.locator.NetworkTopologyStrategy;
 import org.apache.cassandra.locator.Replica;
 import org.apache.cassandra.schema.Schema;
 import org.apache.cassandra.service.CassandraDaemon;
@@ -62,7 +65,7 @@ public final class CassandraNode {
                         "java.lang:type=Memory"));
     }
 
-    /** The token ranges that this node stores, named by their last token. One works while a quorum of its replicas is alive, in every keyspace. */
+    /** The token ranges that this node stores, named by their last token. One works while a local quorum of its replicas is alive, in every keyspace. */
     record TokenRanges(StorageService node) implements ShardProvider {
 
         @Override
@@ -107,8 +110,14 @@ public final class CassandraNode {
         private static Stream<EndpointsForRange> replicasByKeyspace(Token end) {
             return Schema.instance.getUserKeyspaces().stream()
                     .map(Keyspace::open)
-                    .map(keyspace -> keyspace.getReplicationStrategy().getNaturalReplicas(end))
+                    .map(keyspace -> localQuorum(keyspace.getReplicationStrategy(), end))
                     .filter(replicas -> replicas.anyMatch(Replica::isSelf));
+        }
+
+        /** Returns the replicas that {@code LOCAL_QUORUM} counts. Otherwise the loss of one data center would make all others unready. */
+        private static EndpointsForRange localQuorum(AbstractReplicationStrategy strategy, Token end) {
+            EndpointsForRange all = strategy.getNaturalReplicas(end);
+            return strategy instanceof NetworkTopologyStrategy ? all.filter(InOurDc.replicas()) : all;
         }
 
         private static ShardStatus status(EndpointsForRange replicas) {
