@@ -65,6 +65,17 @@ groups:
           description: 'GET /api/v1/status on any node says which members and shards are affected. First start the members that are down.'
           runbook: docs/troubleshooting.md#shardsunavailable
 
+      - alert: ShardsMissing
+        # A shard that one member finds is not lost. The range bridges the times in which no member can tell, such as the start of one.
+        expr: (min by (job) (outrigger_cluster_missing_shards) or max by (job) (last_over_time(outrigger_cluster_missing_shards[5m]))) > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $value }} shards of {{ $labels.job }} are available on no member'
+          description: 'GET /api/v1/status on any node lists them. Start the members that are down. If their data is gone, restore it from a backup.'
+          runbook: docs/troubleshooting.md#shardsmissing
+
       # The nodes that were recovering a quarter of an hour ago, and have restarted since. A restart resets the counters.
       - record: instance:outrigger_restarted_in_recovery:15m
         expr: max_over_time(outrigger_shards_recovering[7m] offset 15m) > 0 and on (job, instance) resets(outrigger_http_requests_total[15m]) > 0

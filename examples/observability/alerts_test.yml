@@ -251,6 +251,33 @@ tests:
               summary: '3 shards on n1:8080 serve no requests'
               description: 'GET /api/v1/status on any node says which members and shards are affected. First start the members that are down.'
               runbook: 'docs/troubleshooting.md#shardsunavailable'
+  # Two members of db are gone with all copies of some shards, and for two minutes the last one cannot tell.
+  # In cut, one member only fails to reach the others. In moved, the shards are back in time.
+  - interval: 1m
+    input_series:
+      - series: 'outrigger_cluster_missing_shards{job="db", instance="n1:8080"}'
+        values: '0 343 343 stale _ 343x5 0x3'
+      - series: 'outrigger_cluster_missing_shards{job="db", instance="n2:8080"}'
+        values: '0 stale'
+      - series: 'outrigger_cluster_missing_shards{job="cut", instance="n1:8080"}'
+        values: '0 5x14'
+      - series: 'outrigger_cluster_missing_shards{job="cut", instance="n2:8080"}'
+        values: '0x15'
+      - series: 'outrigger_cluster_missing_shards{job="moved", instance="n1:8080"}'
+        values: '0 5x3 0x10'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: ShardsMissing
+      - eval_time: 7m
+        alertname: ShardsMissing
+        exp_alerts:
+          - exp_labels: {job: 'db', severity: 'critical'}
+            exp_annotations:
+              summary: '343 shards of db are available on no member'
+              description: 'GET /api/v1/status on any node lists them. Start the members that are down. If their data is gone, restore it from a backup.'
+              runbook: 'docs/troubleshooting.md#shardsmissing'
+      - eval_time: 12m
+        alertname: ShardsMissing
   # A cluster has too few replicas for more than half an hour. Another node is safe again in time.
   - interval: 1m
     input_series:

@@ -54,6 +54,8 @@ public interface ClusterProvider {
      * of its own, without a time limit. Called again only after a failure; it should then continue, or do nothing if
      * the node has already left. The sidecar keeps running until the host closes it, which this method may do too.
      *
+     * <p>The call waits while a backup or a restore has closed a table or the engine.
+     *
      * <p>Only the route {@code CLUSTER_LEAVE} calls this method. A sidecar that enables that route does not start unless
      * the provider overrides it. Default: throws an {@link UnsupportedOperationException}.
      *
@@ -62,6 +64,15 @@ public interface ClusterProvider {
     default void leave() throws Exception {
         throw new UnsupportedOperationException(
                 "The ClusterProvider does not implement leave(). Implement it, or do not enable the route CLUSTER_LEAVE.");
+    }
+
+    /**
+     * Tells whether {@link #leave()} copies the shards that exist on this node only to other members, and fails if it cannot. If not, a
+     * node with the only copy of a shard that is not movable leaves only with {@code ?force=true}. Called once, when the builder gets this
+     * provider. Default: false.
+     */
+    default boolean handsOverShards() {
+        return false;
     }
 
     /**

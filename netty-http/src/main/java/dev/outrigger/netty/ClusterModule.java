@@ -9,8 +9,10 @@ import dev.outrigger.cluster.internal.LocalShardObserver;
 import dev.outrigger.cluster.internal.MemberRow;
 import dev.outrigger.cluster.internal.ProviderCallTracker;
 import dev.outrigger.health.CheckOptions;
+import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.health.internal.LastAnswer;
 import dev.outrigger.http.Route;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.netty.SidecarConfig.ClusterMembership;
@@ -22,6 +24,7 @@ import dev.outrigger.ops.cluster.ClusterMetrics;
 import dev.outrigger.ops.cluster.ClusterRoutes;
 import dev.outrigger.ops.cluster.ConnectivityRoute;
 import dev.outrigger.ops.cluster.PausableShardProvider;
+import dev.outrigger.ops.cluster.RestartDecision;
 import dev.outrigger.ops.cluster.RestartSafety;
 import dev.outrigger.ops.cluster.RestartSafetyRoute;
 import dev.outrigger.ops.cluster.ShardMetrics;
@@ -48,7 +51,11 @@ final class ClusterModule {
     private final Optional<ClusterLeave> leave;
     private final List<Route> routes = new ArrayList<>();
     private final List<MetricsSource> metrics = new ArrayList<>();
+    private final RestartDecision decision;
     private volatile Supplier<Optional<ClusterHealth>> health = Optional::empty;
+
+    /** Whether the node has ever been ready. Until then, its engine may not list all replicas. */
+    private volatile boolean wasReady;
 
     /**
      * Starts the connectivity probes.
@@ -59,20 +66,21 @@ final class ClusterModule {
     ClusterModule(SidecarConfig config, HealthMonitor monitor, LaneExecutor lane, EventLoopScheduler loop) {
         this.problemTimes = ProblemTimes.of(monitor, config.wallClock);
         this.connectivity = ConnectivityChecks.start(List.copyOf(config.probes), config.peerCredentials, monitor);
-        this.leave = config.cluster.map(cluster ->
-                new ClusterLeave(cluster.provider(), monitor::drain, config.drainDelay, loop, AuditLog.toLogger()));
+        this.leave = config.cluster.map(cluster -> new ClusterLeave(
+                cluster.provider(), monitor.hostCalls(), monitor::drain, config.drainDelay, loop, AuditLog.toLogger()));
+        this.decision = new RestartDecision(monitor.hostCalls(), this::health);
         routes.add(ConnectivityRoute.of(connectivity::reports));
         if (config.cluster.isPresent()) {
             addCluster(config, config.cluster.get(), monitor, lane, loop);
         } else if (monitor.shardProvider().isPresent()) {
             PausableShardProvider shards = shards(monitor);
-            Callable<RestartSafety> shardSafety = shardSafety(shards, monitor);
+            Callable<RestartSafety> shardSafety = shardSafety(shards, monitor, config);
             ProviderCallTracker shardCalls = new ProviderCallTracker(config.nanoTime);
             shardCalls.excuseWhile(monitor::isStarting);
             boolean singleNode = config.singleNode.orElse(false);
-            routes.add(RestartSafetyRoute.of(shards, shardSafety, singleNode, shardCalls, lane, loop));
+            routes.add(RestartSafetyRoute.of(shards, shardSafety, singleNode, decision, shardCalls, lane, loop));
             ShardMetrics shardMetrics = new ShardMetrics(shardSafety, shardCalls, () -> singleNode, config.nanoTime);
-            addShardMetrics(config, monitor, shardMetrics, () -> shardMetrics.shardsAllowRestart(Optional.empty()));
+            addShardMetrics(config, monitor, shardMetrics, () -> decision.isSafe(shardMetrics.recentRisks()));
         }
         if (config.cluster.isPresent() || !config.probes.isEmpty()) {
             metrics.add(ClusterMetrics.ofConnectivity(config.metricsPrefix, connectivity::reports));
@@ -87,20 +95,21 @@ final class ClusterModule {
             EventLoopScheduler loop) {
         cluster.stateCheck().setListener(connectivity);
         cluster.stateCheck().setWarnings(monitor.flawWarnings());
+        cluster.stateCheck().setAge(cluster.provider()::ageIfOld);
         cluster.calls().excuseWhile(monitor::isStarting);
         cluster.provider().admitBy(monitor.hostCalls());
         // An engine may drop a dead member from its list.
         boolean mayBeAlone = config.singleNode.orElse(true);
         Predicate<ClusterState> onlyMember = state -> mayBeAlone && state.isOnlyMember();
         PausableShardProvider shards = shards(monitor);
-        Callable<RestartSafety> shardSafety = shardSafety(shards, monitor);
+        Callable<RestartSafety> shardSafety = shardSafety(shards, monitor, config);
         ProviderCallTracker shardCalls = new ProviderCallTracker(config.nanoTime);
         shardCalls.excuseWhile(monitor::isStarting);
         routes.addAll(new ClusterRoutes(
                         cluster.provider(),
                         cluster.calls(),
                         onlyMember,
-                        new ClusterRoutes.Replicas(shards, shardSafety, shardCalls),
+                        new ClusterRoutes.Replicas(shards, shardSafety, shardCalls, decision),
                         this::health,
                         lane,
                         loop)
@@ -117,30 +126,25 @@ final class ClusterModule {
                 monitor,
                 problemTimes,
                 localShards,
-                () -> allowsRestart(shardMetrics)
+                () -> decision.isSafe(shardMetrics.recentRisks())
                         .filter(safe -> !safe || cluster.stateCheck().hasAnswer()),
                 config.nanoTime);
         routes.add(summary.route());
         BooleanSupplier expectsOthers = () -> !mayBeAlone || shardMetrics.hasRemoteReplica();
         ClusterHealthCheck healthCheck = new ClusterHealthCheck(
                 cluster.stateCheck()::latest, summary::summary, connectivity, expectsOthers, config.nanoTime);
-        watchHealth(config, monitor, healthCheck, summary);
-        metrics.add(ClusterMetrics.ofMembers(config.metricsPrefix, cluster.stateCheck()));
+        watchHealth(config, cluster, monitor, healthCheck, summary);
+        metrics.add(
+                ClusterMetrics.ofMembers(config.metricsPrefix, cluster.stateCheck(), cluster.provider(), healthCheck));
         addShardMetrics(config, monitor, shardMetrics, () -> ownRow().flatMap(MemberRow::isRestartSafe));
     }
 
-    /** With named shards the verdict includes the absent members, because a member of 0.6.0 would not know that they count. */
-    private Optional<Boolean> allowsRestart(ShardMetrics shards) {
-        Optional<ClusterHealth> cluster = health();
-        boolean waits = cluster.filter(ClusterHealth::hasNamedShards)
-                .flatMap(ClusterHealth::ownRow)
-                .filter(row -> !row.membersNotReady().isEmpty())
-                .isPresent();
-        return waits ? Optional.of(false) : shards.shardsAllowRestart(cluster.flatMap(ClusterHealth::hasReadyPeer));
-    }
-
     private void watchHealth(
-            SidecarConfig config, HealthMonitor monitor, ClusterHealthCheck healthCheck, SummaryRoute summary) {
+            SidecarConfig config,
+            ClusterMembership cluster,
+            HealthMonitor monitor,
+            ClusterHealthCheck healthCheck,
+            SummaryRoute summary) {
         monitor.startBackgroundCheck("cluster health", ClusterHealthCheck.OPTIONS, () -> {
             HealthResult result = healthCheck.check();
             healthCheck.latest().ifPresent(known -> problemTimes.observe(known, hasLeaveFailed()));
@@ -148,7 +152,9 @@ final class ClusterModule {
         });
         health = () -> healthCheck
                 .latest()
-                .map(known -> summary.summary().map(known::withOwn).orElse(known));
+                .map(known -> summary.summary().map(known::withOwn).orElse(known))
+                .map(known ->
+                        cluster.provider().ageIfOld().map(known::withMembersAge).orElse(known));
         ClusterHealthLog log = new ClusterHealthLog(
                 config.nodeId,
                 () -> healthCheck.latest().filter(known -> monitor.report().started()),
@@ -161,11 +167,15 @@ final class ClusterModule {
                 monitor.shardProvider().orElseGet(() -> ShardProvider.of(0, List::of)), monitor.hostCalls());
     }
 
-    /** Returns a reader of the replicas that repeats its last verdict during a pause, so that a leave need not wait. */
-    private static Callable<RestartSafety> shardSafety(PausableShardProvider shards, HealthMonitor monitor) {
-        return shards.calls()
-                .keepingLast(RestartSafety.reader(
-                        shards.host(), () -> monitor.report().started(), monitor.flawWarnings()));
+    /** Returns a reader of the replicas that repeats a recent answer during a pause, so that a brief one changes no verdict. */
+    private Callable<RestartSafety> shardSafety(
+            PausableShardProvider shards, HealthMonitor monitor, SidecarConfig config) {
+        monitor.addListener(report -> wasReady = wasReady || report.isReady());
+        LastAnswer<RestartSafety> replicas = new LastAnswer<>(
+                shards.calls(),
+                config.nanoTime,
+                RestartSafety.reader(shards.host(), () -> wasReady, monitor.flawWarnings()));
+        return () -> replicas.call(ShardMetrics.MAX_AGE);
     }
 
     private Optional<MemberRow> ownRow() {
@@ -175,10 +185,12 @@ final class ClusterModule {
     private void addShardMetrics(
             SidecarConfig config, HealthMonitor monitor, ShardMetrics shards, Supplier<Optional<Boolean>> restartSafe) {
         monitor.observeShards(shards.observer());
-        monitor.startBackgroundCheck("of the replicas", SHARD_METRICS, () -> {
+        HealthCheck update = () -> {
             shards.update();
             return HealthResult.healthy();
-        });
+        };
+        // It pauses with the host, so that a repeated answer does not pass for a new one.
+        monitor.startBackgroundCheck("of the replicas", SHARD_METRICS, update, monitor.hostCalls());
         metrics.add(shards.source(config.metricsPrefix, restartSafe));
     }
 

@@ -1,6 +1,9 @@
 package dev.outrigger.netty;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.outrigger.health.internal.HostCalls;
+import dev.outrigger.health.internal.LastAnswer;
 import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.naming.NameKind;
 import dev.outrigger.naming.Namespace;
@@ -8,7 +11,7 @@ import dev.outrigger.ops.internal.LibraryRegistrar;
 import dev.outrigger.version.OutriggerVersion;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** The lines that the host and extensions add to {@code GET /?verbose}. Used by one thread. */
@@ -22,20 +25,24 @@ final class CustomStatusLines {
     }
 
     /** Returns the lines by the names that are in effect. The last one tells the version of the library. */
-    Map<String, Supplier<String>> resolve(LibraryNames names, HostCalls calls) {
+    Map<String, Supplier<String>> resolve(LibraryNames names, HostCalls calls, LongSupplier nanoTime) {
         String version = "Outrigger " + OutriggerVersion.get();
         put("sidecar", new LibraryRegistrar.Line(() -> version));
         Map<String, Supplier<String>> resolved = new LinkedHashMap<>(lines.resolve(names));
-        resolved.replaceAll((name, line) -> line instanceof LibraryRegistrar.Line ? line : pausable(line, calls));
+        resolved.replaceAll((name, line) ->
+                line instanceof LibraryRegistrar.Line ? line : pausable(new LastAnswer<>(calls, nanoTime, line::get)));
         return resolved;
     }
 
-    /** Returns a line that keeps its last text during a pause, and is left out if it has none. */
-    private static Supplier<String> pausable(Supplier<String> line, HostCalls calls) {
-        Callable<String> call = calls.keepingLast(line::get);
+    /** Returns a line that keeps its last text during a pause and tells its age, and is left out if it has none. */
+    private static Supplier<String> pausable(LastAnswer<String> line) {
         return () -> {
             try {
-                return call.call();
+                String text = requireNonNull(line.call(), "the line");
+                return line.ageIfOld()
+                        .filter(age -> !text.isEmpty())
+                        .map(age -> text + " (" + age.toSeconds() + "s old)")
+                        .orElse(text);
             } catch (HostCalls.PausedException e) {
                 return "";
             } catch (RuntimeException e) {

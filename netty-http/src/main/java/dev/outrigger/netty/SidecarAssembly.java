@@ -439,7 +439,7 @@ final class SidecarAssembly {
         return new NodeStatus.Sources(
                 new StatusText.Node(config.nodeId, config.version, config.pathPrefix),
                 names,
-                config.statusLines.resolve(names, monitor.hostCalls()),
+                config.statusLines.resolve(names, monitor.hostCalls(), config.nanoTime),
                 health::currentReport,
                 cluster::health,
                 cluster.problemTimes(),

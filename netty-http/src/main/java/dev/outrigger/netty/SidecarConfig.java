@@ -193,8 +193,9 @@ final class SidecarConfig {
     }
 
     void joinCluster(ClusterProvider ofHost) {
-        PausableClusterProvider provider = new PausableClusterProvider(ofHost);
-        ProviderCallTracker calls = new ProviderCallTracker(() -> nanoTime.getAsLong()); // The clock may be set later.
+        LongSupplier clock = () -> nanoTime.getAsLong(); // The clock may be set later.
+        PausableClusterProvider provider = new PausableClusterProvider(ofHost, clock);
+        ProviderCallTracker calls = new ProviderCallTracker(clock);
         ClusterStateCheck stateCheck = new ClusterStateCheck(provider, calls);
         health.libraryCheck(ClusterStateCheck.NAME, ClusterStateCheck.OPTIONS, stateCheck);
         health.memberUp(stateCheck::isSelfUp);

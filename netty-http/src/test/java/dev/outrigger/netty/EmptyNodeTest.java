@@ -3,11 +3,15 @@ package dev.outrigger.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.health.CheckOptions;
+import dev.outrigger.health.HealthCheck;
+import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardRule;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** There are 4 shards, and none is open on this node. */
@@ -55,12 +59,34 @@ final class EmptyNodeTest {
     @Test
     void aNodeWithoutReplicasHasRecoveredOnlyWhenItHasStarted() {
         ReadinessGate recovery = ReadinessGate.closed("recovery", "opening the replicas");
-        try (OpsSidecar sidecar = builder().gate(recovery).start()) {
+        try (OpsSidecar sidecar = builder().singleNode(false).gate(recovery).start()) {
             assertThat(SidecarClient.get(sidecar, "/cluster/restart-safety").body())
                     .contains("\"recovered_percent\":0.0");
             recovery.open();
+            await().until(sidecar::isReady);
             assertThat(SidecarClient.get(sidecar, "/cluster/restart-safety").body())
                     .contains("\"recovered_percent\":100.0");
+        }
+    }
+
+    @Test
+    void aNodeHasRecoveredOnlyWhenItHasFirstBeenReady() throws InterruptedException {
+        AtomicBoolean runs = new AtomicBoolean();
+        HealthCheck engine = () -> runs.get() ? HealthResult.healthy() : HealthResult.unhealthy("not started");
+        try (OpsSidecar sidecar = builder()
+                .singleNode(false)
+                .check("engine", CheckOptions.readiness(), engine)
+                .start()) {
+            sidecar.runChecks();
+            assertThat(SidecarClient.get(sidecar, "/cluster/restart-safety").body())
+                    .contains("\"recovered_percent\":0.0");
+            for (boolean ready : List.of(true, false)) {
+                runs.set(ready);
+                sidecar.runChecks();
+                assertThat(sidecar.isReady()).isEqualTo(ready);
+                assertThat(SidecarClient.get(sidecar, "/cluster/restart-safety").body())
+                        .contains("\"recovered_percent\":100.0");
+            }
         }
     }
 

@@ -31,6 +31,7 @@ final class FakeCluster implements ClusterProvider {
     private volatile CountDownLatch stateLatch = new CountDownLatch(0);
     private volatile CountDownLatch regionLatch = new CountDownLatch(0);
     private volatile boolean failing;
+    private volatile boolean handsOver;
     private volatile Runnable onLeave = () -> {};
 
     void self(MemberStatus status) {
@@ -47,6 +48,10 @@ final class FakeCluster implements ClusterProvider {
 
     void onLeave(Runnable action) {
         onLeave = action;
+    }
+
+    void handOver() {
+        handsOver = true;
     }
 
     void fail(boolean fails) {
@@ -94,6 +99,11 @@ final class FakeCluster implements ClusterProvider {
         calls.add("leave");
         onLeave.run();
         throwIfFailing();
+    }
+
+    @Override
+    public boolean handsOverShards() {
+        return handsOver;
     }
 
     @Override

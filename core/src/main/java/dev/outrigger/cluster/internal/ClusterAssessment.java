@@ -105,18 +105,19 @@ final class ClusterAssessment {
     }
 
     /**
-     * Returns the shards that no answering member serves, or none if that cannot be known. Returns none for a single node too: it may use only some
+     * Returns the shards that no answering member serves, or empty if that cannot be known. Returns empty for a single node too: it may use only some
      * of the ids, and it reports unavailable shards itself.
      *
      * @param expectsOthers whether this node is no single node, even if the host lists no other member
      */
-    ShardIdSet missing(Optional<Integer> total, boolean expectsOthers) {
+    Optional<ShardIdSet> missing(Optional<Integer> total, boolean expectsOthers) {
         if ((members == 1 && !expectsOthers) || !complete || total.isEmpty() || total.get() > ShardIdSet.MAX_ID) {
-            return ShardIdSet.NONE;
+            return Optional.empty();
         }
         ShardIdSet all = ShardIdSet.below(total.get());
         ShardIdSet served = available.plus(claimed);
-        return served.minus(all).isEmpty() ? all.minus(served) : ShardIdSet.NONE; // The host may use other ids.
+        // The host may use other ids.
+        return served.minus(all).isEmpty() ? Optional.of(all.minus(served)) : Optional.empty();
     }
 
     /** Returns the addresses of the members that are away, without this node. */

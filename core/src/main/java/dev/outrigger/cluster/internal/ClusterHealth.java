@@ -2,6 +2,7 @@ package dev.outrigger.cluster.internal;
 
 import dev.outrigger.cluster.MemberStatus;
 import dev.outrigger.text.Sentences;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -20,6 +21,7 @@ import java.util.function.Function;
  * @param reduced the shards that were open on a member that is away, and are available on another one
  * @param names the names of shards by id, as far as they are known
  * @param rows all members, by address
+ * @param membersAge the time since the host has listed the members and their statuses; empty if that list is current
  */
 public record ClusterHealth(
         int members,
@@ -28,7 +30,8 @@ public record ClusterHealth(
         ShardIdSet missing,
         ShardIdSet reduced,
         Map<Integer, String> names,
-        List<MemberRow> rows) {
+        List<MemberRow> rows,
+        Optional<Duration> membersAge) {
 
     private static final int MAX_DESCRIBED = 5;
 
@@ -42,6 +45,23 @@ public record ClusterHealth(
         problems = problems.stream().sorted(WORST_FIRST).toList();
         rows = rows.stream().sorted(Comparator.comparing(MemberRow::address)).toList();
         names = Collections.unmodifiableMap(new TreeMap<>(names));
+    }
+
+    /** Creates the health of members whose list is current. */
+    public ClusterHealth(
+            int members,
+            String self,
+            List<MemberHealth> problems,
+            ShardIdSet missing,
+            ShardIdSet reduced,
+            Map<Integer, String> names,
+            List<MemberRow> rows) {
+        this(members, self, problems, missing, reduced, names, rows, Optional.empty());
+    }
+
+    /** Returns a copy whose list of members is old. */
+    public ClusterHealth withMembersAge(Duration age) {
+        return new ClusterHealth(members, self, problems, missing, reduced, names, rows, Optional.of(age));
     }
 
     /** Returns the row of this node. */
@@ -108,7 +128,7 @@ public record ClusterHealth(
         }
         List<MemberRow> newRows = new ArrayList<>(rows);
         newRows.replaceAll(row -> row.address().equals(self) ? own : row);
-        return new ClusterHealth(members, self, newProblems, missing, reduced, names, newRows);
+        return new ClusterHealth(members, self, newProblems, missing, reduced, names, newRows, membersAge);
     }
 
     /** Returns {@code ERROR} if a shard is missing, {@code DEGRADED}, {@code UNKNOWN} or {@code HEALTHY}. */

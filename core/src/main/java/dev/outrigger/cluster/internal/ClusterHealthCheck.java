@@ -42,6 +42,7 @@ public final class ClusterHealthCheck implements HealthCheck {
     private final LongSupplier nanoTime;
 
     private volatile @Nullable ClusterHealth latest;
+    private volatile Optional<Integer> missingCount = Optional.empty();
 
     /** The shards that have been missing since {@link #suspectedSince}. Used by the check's thread only. */
     private ShardIdSet suspected = ShardIdSet.NONE;
@@ -79,6 +80,11 @@ public final class ClusterHealthCheck implements HealthCheck {
         return Optional.ofNullable(latest);
     }
 
+    /** Returns how many shards no member has. It is 0 only if each shard was found, and empty if that cannot be known, or not yet. */
+    public Optional<Integer> missingCount() {
+        return missingCount;
+    }
+
     @Override
     public HealthResult check() {
         Optional<ClusterState> currentState = state.get();
@@ -100,7 +106,10 @@ public final class ClusterHealthCheck implements HealthCheck {
                 assessment.addPeer(other, member.status(), Optional.ofNullable(peers.get(other)));
             }
         }
-        updateMissing(assessment.missing(ownSummary.shards().map(ShardSummary::total), expectsOthers.getAsBoolean()));
+        Optional<ShardIdSet> unseen =
+                assessment.missing(ownSummary.shards().map(ShardSummary::total), expectsOthers.getAsBoolean());
+        updateMissing(unseen.orElse(ShardIdSet.NONE));
+        missingCount = unseen.filter(now -> now.isEmpty() || !missing.isEmpty()).map(now -> missing.count());
         return assessment.result(address, missing, newlyAway(assessment.away()));
     }
 

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,9 @@ public final class ClusterStateCheck implements HealthCheck {
 
     /** Set before the first call of the check. */
     private volatile Consumer<ReportFlaws> flawListener = flaws -> {};
+
+    /** Set before the first call of the check. */
+    private volatile Supplier<Optional<Duration>> ageIfOld = Optional::empty;
 
     /** Written by the check's thread only. */
     private volatile @Nullable ClusterState latest;
@@ -77,6 +81,11 @@ public final class ClusterStateCheck implements HealthCheck {
         flawListener = flaws -> warnings.update(ReportFlaw.Source.MEMBERS, flaws);
     }
 
+    /** Sets what tells the age of the provider's answer if that is old. Must be called before the monitor is started. */
+    public void setAge(Supplier<Optional<Duration>> age) {
+        ageIfOld = age;
+    }
+
     @Override
     public HealthResult check() throws Exception {
         ReportFlaws flaws = new ReportFlaws();
@@ -91,9 +100,12 @@ public final class ClusterStateCheck implements HealthCheck {
         flawListener.accept(flaws);
         wasListed |= state.others().size() < state.members().size();
         update(wasListed ? state : withSelfJoining(state));
-        HealthResult result = wasListed ? resultOf(state.selfStatus()) : notJoined();
-        return result.withDetail("address", state.self().address().value())
+        HealthResult result = (wasListed ? resultOf(state.selfStatus()) : notJoined())
+                .withDetail("address", state.self().address().value())
                 .withDetail("members", state.members().size());
+        return ageIfOld.get()
+                .map(age -> result.withDetail("members_age_seconds", age.toSeconds()))
+                .orElse(result);
     }
 
     /** A node that was never a member would otherwise be shown as removed. */

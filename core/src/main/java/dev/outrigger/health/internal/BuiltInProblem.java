@@ -232,6 +232,12 @@ public enum BuiltInProblem {
             "the `outrigger.health` log, which names the first such shard.",
             "Do not stop this node until the host's own tools show that other nodes have its shards. If this lasts, report it to the developers of the host."),
 
+    ENGINE_CLOSED(
+            "engine_closed",
+            "A backup or a restore has closed the engine, so nobody knows what is at risk if this node stops.",
+            "`/api/v1/jobs` on this node.",
+            "Wait until the job has opened the engine again. Stop this node before that only if /ready?verbose tells you to restart it."),
+
     MEMBERS_NOT_READY(
             "members_not_ready",
             "Other members are not ready or cannot be reached, so the cluster needs this node.",

@@ -12,9 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Admits the library's calls of the host's checks, providers, metrics sources and status lines, and refuses them while the library has the
@@ -156,27 +154,26 @@ public final class HostCalls {
         }
     }
 
-    /** Returns a call that repeats its last result during a pause. If the last call had none, it throws a {@link PausedException} then. */
-    public <T> Callable<T> keepingLast(Callable<T> call) {
+    /**
+     * Makes a call that an operator has asked for. It is admitted while the node stops, but not while a job has closed a table or the engine.
+     *
+     * @throws PausedException if a job pauses the calls
+     */
+    public <T> T callDespiteStop(Callable<T> call) throws Exception {
         if (!mayPause) {
-            return call;
+            return call.call();
         }
-        AtomicReference<@Nullable T> last = new AtomicReference<>();
-        return () -> {
-            try {
-                return call(() -> {
-                    T result = null;
-                    try {
-                        result = call.call();
-                        return result;
-                    } finally {
-                        last.set(result);
-                    }
-                });
-            } catch (PausedException paused) {
-                return Optional.ofNullable(last.get()).orElseThrow(() -> paused);
+        synchronized (this) {
+            if (isPausedByJob()) {
+                throw new PausedException();
             }
-        };
+            callers.add(Thread.currentThread());
+        }
+        try {
+            return call.call();
+        } finally {
+            exit();
+        }
     }
 
     /** Tells whether a pause can ever take effect. If not, nobody needs to keep last values. */
@@ -206,7 +203,7 @@ public final class HostCalls {
 
     /** Waits until no job pauses the calls for a closed table or engine. The pause of a node that stops is not waited for. */
     public synchronized void awaitOpen() throws InterruptedException {
-        while (state().isPresent() && pauses.stream().anyMatch(pause -> pause.scope != Scope.NODE)) {
+        while (isPausedByJob()) {
             TimeUnit.NANOSECONDS.timedWait(this, Math.min(untilChange(state()), BRIEF.toNanos()));
         }
     }
@@ -333,6 +330,10 @@ public final class HostCalls {
         }
         updatedAt = now;
         return now;
+    }
+
+    private synchronized boolean isPausedByJob() {
+        return state().isPresent() && pauses.stream().anyMatch(pause -> pause.scope != Scope.NODE);
     }
 
     private void changed() {

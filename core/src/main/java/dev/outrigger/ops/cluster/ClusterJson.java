@@ -12,8 +12,10 @@ import dev.outrigger.http.Response;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Writes the JSON documents of the cluster routes. Some use camel case, since their clients expect it. */
@@ -21,6 +23,9 @@ final class ClusterJson {
 
     private static final int OK = 200;
     private static final int UNSAFE = 503;
+    private static final String AGE = "age_seconds";
+    private static final String AGE_DESCRIPTION =
+            "How old this answer is, because the host is not asked while its engine is closed. Absent if it is current.";
 
     private ClusterJson() {}
 
@@ -52,13 +57,13 @@ final class ClusterJson {
                 .named("Member");
     }
 
-    static CompleteResponse members(ClusterState state) {
-        return Response.json(
-                OK,
-                JsonWriter.object(json -> json.field(
-                                "selfAddress", state.self().address().value())
-                        .field("leader", state.leader().map(NodeAddress::value).orElse(null))
-                        .objects("members", state.members(), ClusterJson::write)));
+    static CompleteResponse members(ClusterState state, Optional<Duration> age) {
+        return Response.json(OK, JsonWriter.object(json -> {
+            json.field("selfAddress", state.self().address().value())
+                    .field("leader", state.leader().map(NodeAddress::value).orElse(null))
+                    .objects("members", state.members(), ClusterJson::write);
+            age.ifPresent(old -> json.field(AGE, old.toSeconds()));
+        }));
     }
 
     private static void write(JsonWriter json, Member member) {
@@ -73,12 +78,12 @@ final class ClusterJson {
                 .field("ops_url", member.opsUrl().map(URI::toString).orElse(null));
     }
 
-    static CompleteResponse leader(ClusterState state) {
-        return Response.json(
-                OK,
-                JsonWriter.object(json -> json.field(
-                                "leader", state.leader().map(NodeAddress::value).orElse(null))
-                        .field("isSelf", state.isLeader())));
+    static CompleteResponse leader(ClusterState state, Optional<Duration> age) {
+        return Response.json(OK, JsonWriter.object(json -> {
+            json.field("leader", state.leader().map(NodeAddress::value).orElse(null))
+                    .field("isSelf", state.isLeader());
+            age.ifPresent(old -> json.field(AGE, old.toSeconds()));
+        }));
     }
 
     static CompleteResponse regions(String type, List<ShardRegion> regions) {
@@ -99,23 +104,25 @@ final class ClusterJson {
         }
     }
 
-    static CompleteResponse safety(RestartSafety safety, JsonWriter.Part more) {
-        return Response.json(safety.isSafe() ? OK : UNSAFE, JsonWriter.object(json -> {
-            json.field("safe", safety.isSafe()).object("risks", lists -> {
+    static CompleteResponse safety(RestartVerdict verdict, JsonWriter.Part more) {
+        RestartSafety safety = verdict.shards();
+        return Response.json(verdict.isSafe() ? OK : UNSAFE, JsonWriter.object(json -> {
+            json.field("safe", verdict.isSafe()).object("risks", lists -> {
                 safety.shardsAtRisk().forEach((risk, shards) -> lists.numbers(risk.label(), shards));
-                lists.strings(BuiltInProblem.MEMBERS_NOT_READY.label(), safety.membersNotReady());
+                lists.strings(BuiltInProblem.MEMBERS_NOT_READY.label(), verdict.membersNotReady());
             });
             writeNames(json, "shard_names", safety.names());
             json.field("recovered_percent", safety.recoveredPercent());
-            if (!safety.isSafe()) {
-                json.objects("problems", safety.reasons(), ClusterJson::write);
+            if (!verdict.isSafe()) {
+                json.objects(
+                        "problems",
+                        verdict.reasons(),
+                        (fields, risk) -> fields.field("reason", risk.label())
+                                .field("message", verdict.meaningOf(risk))
+                                .field("action", risk.action()));
             }
             more.writeTo(json);
         }));
-    }
-
-    private static void write(JsonWriter json, BuiltInProblem risk) {
-        json.field("reason", risk.label()).field("message", risk.meaning()).field("action", risk.action());
     }
 
     static CompleteResponse leaving() {
@@ -148,6 +155,7 @@ final class ClusterJson {
                         addressSchema().nullable(),
                         "The address of the cluster's leader. Null if there is none.")
                 .field("members", JsonSchema.listOf(memberSchema()))
+                .optional(AGE, JsonSchema.integer(), AGE_DESCRIPTION)
                 .named("Members");
     }
 
@@ -159,6 +167,7 @@ final class ClusterJson {
                         addressSchema().nullable(),
                         "The address of the cluster's leader. Null if there is none.")
                 .field("isSelf", JsonSchema.bool(), "Whether this node is the leader.")
+                .optional(AGE, JsonSchema.integer(), AGE_DESCRIPTION)
                 .named("Leader");
     }
 
@@ -180,8 +189,8 @@ final class ClusterJson {
                 .field(
                         "reason",
                         JsonSchema.string(),
-                        "The name of a list in risks, or replicas_unknown if the host's report has lost replicas. The"
-                                + " node is never safe then.")
+                        "The name of a list in risks, replicas_unknown if the host's report has lost replicas, or"
+                                + " engine_closed if a job has closed the engine. With these two, risks may lack shards.")
                 .field("message", JsonSchema.string())
                 .field("action", JsonSchema.string(), "What to do about it.");
         return JsonSchema.object()
@@ -200,8 +209,8 @@ final class ClusterJson {
                         "recovered_percent",
                         JsonSchema.number(),
                         "The share of this node's replicas that are in sync, which stays below 100 until the node has"
-                                + " started. After a restart, wait until the node is ready and reports 100 before you"
-                                + " restart the next one.")
+                                + " first been ready, and is 0 while its engine is closed. After a restart, wait until the node"
+                                + " is ready and reports 100 before you restart the next one.")
                 .optional("problems", JsonSchema.listOf(problem), "Explains each risk. Absent if the node is safe.")
                 .optional(
                         "shards",

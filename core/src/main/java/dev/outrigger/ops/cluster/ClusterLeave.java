@@ -3,6 +3,7 @@ package dev.outrigger.ops.cluster;
 import dev.outrigger.cluster.ClusterProvider;
 import dev.outrigger.concurrent.Waits;
 import dev.outrigger.health.internal.BuiltInProblem;
+import dev.outrigger.health.internal.HostCalls;
 import dev.outrigger.log.Log;
 import dev.outrigger.ops.AuditLog;
 import dev.outrigger.ops.EventLoopScheduler;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>After the first {@code begin}, the node is not ready, permanently. {@link ClusterProvider#leave()} runs on a daemon thread
- * of its own, {@code outrigger-leave}. Safe for use by any thread.
+ * of its own, {@code outrigger-leave}, which first waits for a closed engine to open. Safe for use by any thread.
  */
 public final class ClusterLeave {
 
@@ -29,6 +30,7 @@ public final class ClusterLeave {
     private static final String OPERATION = "cluster.leave";
 
     private final ClusterProvider provider;
+    private final HostCalls calls;
     private final Runnable drain;
     private final Duration drainDelay;
     private final EventLoopScheduler loop;
@@ -39,6 +41,9 @@ public final class ClusterLeave {
 
     /** Guarded by this. */
     private boolean closed;
+
+    /** Whether the thread waits for the engine, so that it may be interrupted. Guarded by this. */
+    private boolean waiting;
 
     /** The last started thread. Guarded by this. */
     private @Nullable Thread thread;
@@ -51,15 +56,32 @@ public final class ClusterLeave {
         FAILED
     }
 
+    /** Throws if the node may not leave. */
+    @FunctionalInterface
+    interface Condition {
+
+        /** The condition of a forced leave. */
+        Condition NONE = () -> {};
+
+        void require() throws Exception;
+    }
+
     /**
+     * @param provider throws a {@link HostCalls.PausedException} instead of leaving while a job pauses the calls
      * @param drain makes the node not ready, permanently
      * @param drainDelay the time between the drain and the call of {@link ClusterProvider#leave()}
      * @param loop runs the timer of that delay
      * @param audit records the start and the result
      */
     public ClusterLeave(
-            ClusterProvider provider, Runnable drain, Duration drainDelay, EventLoopScheduler loop, AuditLog audit) {
+            ClusterProvider provider,
+            HostCalls calls,
+            Runnable drain,
+            Duration drainDelay,
+            EventLoopScheduler loop,
+            AuditLog audit) {
         this.provider = provider;
+        this.calls = calls;
         this.drain = drain;
         this.drainDelay = drainDelay;
         this.loop = loop;
@@ -77,8 +99,12 @@ public final class ClusterLeave {
         return state == State.FAILED;
     }
 
-    /** Starts to leave, if necessary. When this method returns, no probe reports the node as ready. */
-    void begin() {
+    /**
+     * Starts to leave, if necessary. When this method returns, no probe reports the node as ready.
+     *
+     * @param stillSafe checked if the leave had to wait for the engine, since other replicas may have failed meanwhile
+     */
+    void begin(Condition stillSafe) {
         Duration delay;
         synchronized (this) {
             if (isLeavingOrLeft() || closed) {
@@ -91,20 +117,20 @@ public final class ClusterLeave {
         }
         try {
             audit.log(OPERATION, "begun", "the node leaves the cluster in " + delay.toMillis() + " ms");
-            loop.schedule(this::startThread, delay);
+            loop.schedule(() -> startThread(stillSafe), delay);
         } catch (OutOfMemoryError e) { // The request can be repeated.
             fail(e);
         }
     }
 
     /** Runs on the event loop. */
-    private synchronized void startThread() {
+    private synchronized void startThread(Condition stillSafe) {
         if (closed || state != State.DRAINING) {
             return;
         }
         state = State.LEAVING;
         try {
-            Thread leaving = new Thread(this::run, "outrigger-leave");
+            Thread leaving = new Thread(() -> run(stillSafe), "outrigger-leave");
             leaving.setDaemon(true);
             leaving.start();
             thread = leaving;
@@ -113,14 +139,50 @@ public final class ClusterLeave {
         }
     }
 
-    private void run() {
+    private void run(Condition stillSafe) {
         try {
-            provider.leave();
+            while (!tryLeave()) {
+                if (!awaitEngine()) {
+                    audit.log(OPERATION, "canceled", "the sidecar was closed before the engine was open again");
+                    return;
+                }
+                stillSafe.require();
+            }
             finish(State.LEFT);
             audit.log(OPERATION, "done", "this node has left the cluster");
         } catch (Throwable failure) {
             fail(failure); // Whatever the host throws, the node may still be in the cluster.
         }
+    }
+
+    /** Returns false if the engine is closed, so that the host was not called. */
+    private boolean tryLeave() throws Exception {
+        try {
+            provider.leave();
+            return true;
+        } catch (HostCalls.PausedException paused) {
+            return false;
+        }
+    }
+
+    /** Returns false if the leave was canceled. */
+    private boolean awaitEngine() {
+        LOG.info("This node leaves the cluster once its engine is open again.");
+        try {
+            if (setWaiting(true)) {
+                calls.awaitOpen();
+            }
+            return setWaiting(false);
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Returns whether the leave may go on. */
+    private synchronized boolean setWaiting(boolean waits) {
+        waiting = waits;
+        return !closed;
     }
 
     private void fail(Throwable failure) {
@@ -145,6 +207,9 @@ public final class ClusterLeave {
         synchronized (this) {
             closed = true;
             leaving = thread;
+            if (leaving != null && waiting) {
+                leaving.interrupt();
+            }
         }
         if (leaving != null) {
             Waits.join(List.of(leaving), timeout);

@@ -2,6 +2,7 @@ package dev.outrigger.ops.cluster;
 
 import dev.outrigger.cluster.ClusterState;
 import dev.outrigger.cluster.MemberStatus;
+import dev.outrigger.cluster.internal.ClusterHealthCheck;
 import dev.outrigger.cluster.internal.ClusterStateCheck;
 import dev.outrigger.cluster.internal.ConnectivityReport;
 import dev.outrigger.cluster.internal.ConnectivityStatus;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Exposes as metrics the members of the cluster, and whether this node can reach its dependencies and peers. */
@@ -23,16 +25,24 @@ public final class ClusterMetrics {
     private ClusterMetrics() {}
 
     /**
-     * Returns a source with {@code …_cluster_members{status}} and {@code …_cluster_member_changes_total}.
+     * Returns a source with the metrics {@code …_cluster_*}.
      *
      * @param prefix the start of the metric names, such as {@code outrigger}
      * @param stateCheck provides the last known state of the cluster
+     * @param provider tells the age of that state
+     * @param healthCheck finds the shards that no member has
      */
-    public static MetricsSource ofMembers(String prefix, ClusterStateCheck stateCheck) {
-        return MetricsSource.named("cluster", () -> memberFamilies(prefix, stateCheck));
+    public static MetricsSource ofMembers(
+            String prefix,
+            ClusterStateCheck stateCheck,
+            PausableClusterProvider provider,
+            ClusterHealthCheck healthCheck) {
+        return MetricsSource.named(
+                "cluster", () -> memberFamilies(prefix, stateCheck, provider.age(), healthCheck.missingCount()));
     }
 
-    private static List<MetricFamily> memberFamilies(String prefix, ClusterStateCheck stateCheck) {
+    private static List<MetricFamily> memberFamilies(
+            String prefix, ClusterStateCheck stateCheck, Optional<Duration> age, Optional<Integer> missingShards) {
         List<MemberStatus> statuses = stateCheck.latest().isPresent() ? List.of(MemberStatus.values()) : List.of();
         return List.of(
                 MetricFamily.ofEach(
@@ -48,7 +58,22 @@ public final class ClusterMetrics {
                 MetricFamily.counter(
                         prefix + "_cluster_member_changes_total",
                         "Times that a member joined, left or changed its status.",
-                        stateCheck::changes));
+                        stateCheck::changes),
+                MetricFamily.ofEach(
+                                MetricType.GAUGE,
+                                prefix + "_cluster_members_age_seconds",
+                                "Time since the host last listed the members.",
+                                () -> age.stream().toList(),
+                                known -> Labels.none(),
+                                ClusterMetrics::seconds)
+                        .withUnit("seconds"),
+                MetricFamily.ofEach(
+                        MetricType.GAUGE,
+                        prefix + "_cluster_missing_shards",
+                        "Shards that are available on no member that answers. Absent if this node cannot tell.",
+                        () -> missingShards.stream().toList(),
+                        count -> Labels.none(),
+                        count -> count));
     }
 
     private static long count(ClusterState state, MemberStatus status) {

@@ -1,12 +1,12 @@
 package dev.outrigger.ops.cluster;
 
-import dev.outrigger.cluster.ClusterProvider;
 import dev.outrigger.cluster.ClusterState;
+import dev.outrigger.cluster.MemberStatus;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.MemberRepair;
-import dev.outrigger.cluster.internal.MemberRow;
 import dev.outrigger.cluster.internal.ProviderCallTracker;
+import dev.outrigger.cluster.internal.ShardIdSet;
 import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.health.internal.ReportFlaws;
 import dev.outrigger.http.Handler;
@@ -24,6 +24,7 @@ import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.text.Excerpt;
 import dev.outrigger.text.Sentences;
 import dev.outrigger.text.TypedValues;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -31,8 +32,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -53,15 +56,16 @@ public final class ClusterRoutes {
 
     private static final Operation LEAVE = Operation.of(TAG)
             .details("Drains this node and then removes it from the cluster, without waiting for the removal. The node"
-                    + " does not become ready again, but the sidecar runs until the host closes it. If the"
+                    + " does not become ready again, but the sidecar runs until the host closes it. The removal waits"
+                    + " while a job has closed the engine. If the"
                     + " removal fails, the status shows the lifecycle leave_failed, and the request can be"
                     + " sent again.")
             .query("force", JsonSchema.enumOf("true"), "Ignores all risks of /cluster/restart-safety.")
             .responses(200, "The node is leaving, or has left.", Response.JSON, ClusterJson.leavingSchema())
             .error(
                     409,
-                    "There is a restart risk other than single_replica. Shards whose only replica is on this node do"
-                            + " not stop the request, so the host must hand them over.")
+                    "There is a restart risk, or this node has the only copy of a shard. Such a shard does not stop"
+                            + " the request if it is movable, or if the host hands it over to another member.")
             .error(503, PROVIDER_UNAVAILABLE);
 
     private static final Operation DOWN = Operation.of(TAG)
@@ -78,13 +82,14 @@ public final class ClusterRoutes {
 
     private static final Response LEAVING = ClusterJson.leaving();
 
-    private final ClusterProvider provider;
+    private final PausableClusterProvider provider;
     private final ProviderExecutor providerExecutor;
     private final ProviderExecutor regionExecutor;
     private final Predicate<ClusterState> onlyMember;
     private final ShardProvider shards;
     private final Callable<RestartSafety> shardSafety;
     private final ProviderExecutor shardExecutor;
+    private final RestartDecision decision;
     private final Supplier<Optional<ClusterHealth>> health;
 
     /**
@@ -95,7 +100,7 @@ public final class ClusterRoutes {
      * @param loop runs the timers of their timeouts
      */
     public ClusterRoutes(
-            ClusterProvider provider,
+            PausableClusterProvider provider,
             ProviderCallTracker calls,
             Predicate<ClusterState> onlyMember,
             Replicas replicas,
@@ -108,6 +113,7 @@ public final class ClusterRoutes {
         this.onlyMember = onlyMember;
         this.shardSafety = replicas.safety();
         this.shards = replicas.provider();
+        this.decision = replicas.decision();
         this.health = health;
         this.shardExecutor = new ProviderExecutor("shard", replicas.calls(), lane, loop);
     }
@@ -117,8 +123,13 @@ public final class ClusterRoutes {
      *
      * @param safety reads the replicas
      * @param calls tracks the calls that read them in the background
+     * @param decision makes a verdict of what was read
      */
-    public record Replicas(ShardProvider provider, Callable<RestartSafety> safety, ProviderCallTracker calls) {}
+    public record Replicas(
+            ShardProvider provider,
+            Callable<RestartSafety> safety,
+            ProviderCallTracker calls,
+            RestartDecision decision) {}
 
     /**
      * Returns the routes.
@@ -164,8 +175,8 @@ public final class ClusterRoutes {
                 .error(503, PROVIDER_UNAVAILABLE);
     }
 
-    private Handler stateHandler(Function<ClusterState, Response> document) {
-        return request -> Response.async(providerExecutor.submit(this::state).thenApply(document));
+    private Handler stateHandler(BiFunction<ClusterState, Optional<Duration>, Response> document) {
+        return request -> Response.async(providerExecutor.submit(() -> document.apply(state(), provider.ageIfOld())));
     }
 
     /** Runs on the ops lane. The check in the background warns about the flaws. */
@@ -199,78 +210,82 @@ public final class ClusterRoutes {
     private Response restartSafety(Request request) {
         return RestartSafetyRoute.respond(
                 request,
-                () -> checkSafety().thenApply(SafetyResult::safety),
+                () -> decision.ask(() -> providerExecutor.submit(this::state).thenCompose(this::risks)),
                 shards,
                 shardExecutor,
                 shard -> health.get().flatMap(known -> known.leaderOf(shard)));
     }
 
-    /** Returns the other members that this node must wait for before it goes down. */
-    private List<String> membersNotReady() {
-        return health.get()
-                .flatMap(ClusterHealth::ownRow)
-                .map(MemberRow::membersNotReady)
-                .orElse(List.of());
+    private CompletionStage<RestartSafety> risks(ClusterState state) {
+        return shardExecutor
+                .submit(shardSafety)
+                .thenApply(safety -> onlyMember.test(state) ? safety.forOnlyMember() : safety);
     }
 
-    private boolean hasReadyPeer() {
-        return health.get().flatMap(ClusterHealth::hasReadyPeer).orElse(false);
-    }
-
-    /** The state of the cluster, and what would be at risk if this node stopped now. */
-    private record SafetyResult(ClusterState state, RestartSafety safety) {
-
-        /** Tells whether this node may leave. Always true if another member has already started its removal. */
-        boolean allowsLeaving() {
-            return state.selfStatus().isLeavingOrLeft() || safety.isSafeToLeave();
-        }
-    }
-
-    private CompletionStage<SafetyResult> checkSafety() {
-        return providerExecutor
-                .submit(this::state)
-                .thenCompose(state -> shardExecutor
-                        .submit(shardSafety)
-                        .thenApply(safety -> onlyMember.test(state) ? safety.forOnlyMember() : safety)
-                        .thenApply(safety -> hasReadyPeer() ? safety.withReadyMember() : safety)
-                        .thenApply(safety -> new SafetyResult(state, safety.withMembersNotReady(membersNotReady()))));
-    }
-
-    /**
-     * Responds with 200 at once, also while the node leaves and after it has left. Responds with 409 if the leave would put a
-     * shard at risk, or if another member is not ready, unless {@code ?force=true}.
-     */
+    /** Responds with 200 at once, also while the node leaves and after it has left. Responds with 409 if that is not safe, unless {@code ?force=true}. */
     private Response leave(Request request, ClusterLeave leave) {
         if (leave.isLeavingOrLeft()) {
             return LEAVING;
         }
         if (TypedValues.is(request.query().first("force").orElse(""), "true")) {
-            leave.begin();
+            leave.begin(ClusterLeave.Condition.NONE);
             return LEAVING;
         }
-        return Response.async(checkSafety().thenApply(result -> leaveIfSafe(result, leave)));
+        return Response.async(objectionToLeave().thenApply(objection -> {
+            if (objection.isPresent() && !leave.isLeavingOrLeft()) {
+                throw Problem.of(409, objection.get()).asException();
+            }
+            leave.begin(this::requireSafeToLeave);
+            return LEAVING;
+        }));
     }
 
-    private static Response leaveIfSafe(SafetyResult result, ClusterLeave leave) {
-        if (!result.allowsLeaving() && !leave.isLeavingOrLeft()) {
-            throw Problem.of(409, risks(result.safety())).asException();
+    /** Runs on the thread of the leave. Each of the two providers has its timeout, unless the event loop has ended. */
+    private void requireSafeToLeave() throws Exception {
+        Optional<String> objection = objectionToLeave().toCompletableFuture().get(1, TimeUnit.MINUTES);
+        if (objection.isPresent()) {
+            throw Problem.of(409, objection.get()).asException();
         }
-        leave.begin();
-        return LEAVING;
+    }
+
+    /** Returns why this node may not leave now. */
+    private CompletionStage<Optional<String>> objectionToLeave() {
+        Optional<RestartVerdict> closed = decision.whileClosed();
+        if (closed.isPresent()) {
+            return CompletableFuture.completedFuture(
+                    objection(closed.get(), closed.get().reasonsNotToLeave(false)));
+        }
+        return providerExecutor
+                .submit(this::state)
+                .thenCompose(state -> decision.ask(() -> risks(state))
+                        .thenApply(verdict -> objection(verdict, reasonsNotToLeave(verdict, state))));
+    }
+
+    private List<BuiltInProblem> reasonsNotToLeave(RestartVerdict verdict, ClusterState state) {
+        boolean hasSuccessor = state.others().stream().anyMatch(member -> member.status() == MemberStatus.UP);
+        List<BuiltInProblem> reasons = verdict.reasonsNotToLeave(provider.handsOverShards() && hasSuccessor);
+        if (state.selfStatus()
+                .isLeavingOrLeft()) { // Its removal has begun, so only a loss of data can still be averted.
+            reasons.retainAll(List.of(BuiltInProblem.SINGLE_REPLICA, BuiltInProblem.ENGINE_CLOSED));
+        }
+        return reasons;
     }
 
     /** Names all risks, and explains the first. Does not mention {@code force}, which would bring them about. */
-    private static String risks(RestartSafety safety) {
-        List<BuiltInProblem> risks = safety.reasons().stream()
-                .filter(risk -> risk != BuiltInProblem.SINGLE_REPLICA)
-                .toList();
+    private static Optional<String> objection(RestartVerdict verdict, List<BuiltInProblem> risks) {
         String labels = risks.stream().map(BuiltInProblem::label).collect(Collectors.joining(", "));
-        return Sentences.join(
-                "This node cannot leave safely now: " + labels,
-                risks.stream()
-                        .findFirst()
-                        .map(first -> first.meaning() + " " + first.action())
-                        .orElse(""));
+        return risks.stream()
+                .findFirst()
+                .map(first -> Sentences.join("This node cannot leave safely now: " + labels, explain(verdict, first)));
+    }
+
+    private static String explain(RestartVerdict verdict, BuiltInProblem risk) {
+        if (risk != BuiltInProblem.SINGLE_REPLICA) {
+            return verdict.meaningOf(risk) + " " + risk.action();
+        }
+        return "It has the only known copy of "
+                + ShardIdSet.describeCount(verdict.shards().onlyCopies())
+                + ", which no other member would get. First move or copy that data to another member.";
     }
 
     private Response down(Request request) {

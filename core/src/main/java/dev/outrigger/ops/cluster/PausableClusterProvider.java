@@ -5,23 +5,31 @@ import dev.outrigger.cluster.ClusterState;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.cluster.ShardRegion;
 import dev.outrigger.health.internal.HostCalls;
+import dev.outrigger.health.internal.LastAnswer;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
+import java.util.function.LongSupplier;
 
 /**
  * The host's provider, which is not asked while the {@linkplain HostCalls calls of the host} are paused. The last state stands in then.
- * {@link #leave} and {@link #down} go on, since an operator has asked for them. Safe for use by any thread.
+ * {@link #leave} and {@link #down} go on while the node stops, since an operator has asked for them. Safe for use by any thread.
  */
 public final class PausableClusterProvider implements ClusterProvider {
 
     private final ClusterProvider host;
+    private final boolean handsOverShards;
+    private final LongSupplier nanoTime;
     private volatile HostCalls calls = HostCalls.NEVER_PAUSED;
-    private volatile Callable<ClusterState> state;
+    private volatile LastAnswer<ClusterState> state;
 
-    public PausableClusterProvider(ClusterProvider host) {
+    /** @param nanoTime monotonic, in nanoseconds */
+    public PausableClusterProvider(ClusterProvider host, LongSupplier nanoTime) {
         this.host = host;
-        this.state = host::state;
+        this.handsOverShards = host.handsOverShards();
+        this.nanoTime = nanoTime;
+        this.state = new LastAnswer<>(calls, nanoTime, host::state);
     }
 
     /** Returns the provider of the host itself. */
@@ -32,7 +40,17 @@ public final class PausableClusterProvider implements ClusterProvider {
     /** Lets the calls be paused. Call it before the first one. */
     public void admitBy(HostCalls admission) {
         calls = admission;
-        state = admission.keepingLast(host::state);
+        state = new LastAnswer<>(admission, nanoTime, host::state);
+    }
+
+    /** Returns the time since the host has last told the state; empty if it never has. */
+    public Optional<Duration> age() {
+        return state.age();
+    }
+
+    /** Returns the age if readers must be told of it. */
+    public Optional<Duration> ageIfOld() {
+        return state.ageIfOld();
     }
 
     @Override
@@ -52,11 +70,22 @@ public final class PausableClusterProvider implements ClusterProvider {
 
     @Override
     public void leave() throws Exception {
-        host.leave();
+        calls.callDespiteStop(() -> {
+            host.leave();
+            return true;
+        });
+    }
+
+    @Override
+    public boolean handsOverShards() {
+        return handsOverShards;
     }
 
     @Override
     public void down(NodeAddress address) throws Exception {
-        host.down(address);
+        calls.callDespiteStop(() -> {
+            host.down(address);
+            return true;
+        });
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * What would be at risk if this node stopped now. Immutable.
+ * Which shards would be at risk if this node stopped now. The {@link RestartDecision} makes a verdict of it. Immutable.
  *
  * <p>A shard is at risk if it needs this node: without a running replica on this node, a shard is not at risk. A shard
  * may have several risks. {@code single_replica} excludes the others, since waiting could never remove them.
@@ -31,10 +31,11 @@ import java.util.stream.Stream;
  *     they require: writes would be refused
  * @param singleReplica shards whose only replica runs on this node: they would be unavailable until this node is back
  * @param noReadyMember movable shards, unless another member is known to be ready for them
- * @param membersNotReady the other members that this node must wait for, whatever its shards allow
+ * @param onlyCopies how many shards would be lost if this node left without handing them over: the single replicas, and the stopped
+ *     replicas without an in-sync replica elsewhere. Movable shards do not count
  * @param names the names of these shards by id, as far as they have names
  * @param recoveredPercent the percentage of in-sync replicas among all replicas on this node, rounded down to one
- *     decimal, and below 100 until the node has started; if there are none, 0 until then, and 100 afterwards
+ *     decimal, and below 100 until the node has first been ready; if there are none, 0 until then, and 100 afterwards
  * @param hasRemoteReplica whether the host reports a replica on another node, in whatever state, or a shard that can move there
  * @param incomplete whether the report has lost replicas, so that there may be more risks
  */
@@ -44,11 +45,15 @@ public record RestartSafety(
         List<Integer> belowMinInSync,
         List<Integer> singleReplica,
         List<Integer> noReadyMember,
-        List<String> membersNotReady,
+        int onlyCopies,
         Map<Integer, String> names,
         double recoveredPercent,
         boolean hasRemoteReplica,
         boolean incomplete) {
+
+    /** Stands in for the result while the engine is closed. None of its replicas is in sync then. */
+    static final RestartSafety UNREAD =
+            new RestartSafety(List.of(), List.of(), List.of(), List.of(), List.of(), 0, Map.of(), 0, false, false);
 
     /**
      * @throws IllegalArgumentException if the percentage is not from 0 to 100
@@ -59,7 +64,6 @@ public record RestartSafety(
         belowMinInSync = sorted(belowMinInSync);
         singleReplica = sorted(singleReplica);
         noReadyMember = sorted(noReadyMember);
-        membersNotReady = List.copyOf(membersNotReady);
         names = Collections.unmodifiableMap(new TreeMap<>(names));
         if (!(recoveredPercent >= 0 && recoveredPercent <= 100)) {
             throw new IllegalArgumentException("recoveredPercent: " + recoveredPercent + " (expected: 0 to 100)");
@@ -75,7 +79,7 @@ public record RestartSafety(
         return of(provider, true, new ReportFlaws());
     }
 
-    private static RestartSafety of(ShardProvider provider, boolean started, ReportFlaws flaws) throws Exception {
+    private static RestartSafety of(ShardProvider provider, boolean wasReady, ReportFlaws flaws) throws Exception {
         RestartSafetyVisitor visitor = new RestartSafetyVisitor(flaws);
         try {
             provider.visitReplicas(visitor);
@@ -91,18 +95,18 @@ public record RestartSafety(
                 return status == ShardStatus.UNAVAILABLE;
             });
         }
-        return visitor.result(started);
+        return visitor.result(wasReady);
     }
 
     /** Returns a function that reads the restart safety from a provider, and never calls it on two threads at once. */
     public static Callable<RestartSafety> reader(
-            ShardProvider provider, BooleanSupplier started, FlawWarnings warnings) {
+            ShardProvider provider, BooleanSupplier wasReady, FlawWarnings warnings) {
         Object lock = new Object();
         return () -> {
             synchronized (lock) {
                 ReportFlaws flaws = new ReportFlaws();
                 try {
-                    return of(provider, started.getAsBoolean(), flaws);
+                    return of(provider, wasReady.getAsBoolean(), flaws);
                 } finally {
                     warnings.update(ReportFlaw.Source.REPLICAS, flaws);
                 }
@@ -128,7 +132,7 @@ public record RestartSafety(
                 List.of(),
                 List.of(),
                 List.of(),
-                membersNotReady,
+                onlyCopies,
                 Map.of(),
                 recoveredPercent,
                 false,
@@ -148,26 +152,30 @@ public record RestartSafety(
                 belowMinInSync,
                 singleReplica,
                 List.of(),
-                membersNotReady,
+                onlyCopies,
                 others,
                 recoveredPercent,
                 hasRemoteReplica,
                 incomplete);
     }
 
-    /** Returns the result for a node that must also wait for other members. */
-    RestartSafety withMembersNotReady(List<String> members) {
+    /** Returns a result with the same reasons, which names only one shard for each. It is small enough to be kept and judged often. */
+    RestartSafety abridged() {
         return new RestartSafety(
-                quorumLoss,
-                offline,
-                belowMinInSync,
-                singleReplica,
-                noReadyMember,
-                members,
-                names,
+                first(quorumLoss),
+                first(offline),
+                first(belowMinInSync),
+                first(singleReplica),
+                first(noReadyMember),
+                onlyCopies,
+                Map.of(),
                 recoveredPercent,
                 hasRemoteReplica,
                 incomplete);
+    }
+
+    private static List<Integer> first(List<Integer> ids) {
+        return ids.subList(0, Math.min(1, ids.size()));
     }
 
     /** Returns the kinds of risk that exist, in the order of the reasons. */
@@ -181,8 +189,19 @@ public record RestartSafety(
         if (incomplete) {
             reasons.add(BuiltInProblem.REPLICAS_UNKNOWN);
         }
-        if (!membersNotReady.isEmpty()) {
-            reasons.add(BuiltInProblem.MEMBERS_NOT_READY);
+        return reasons;
+    }
+
+    /**
+     * Returns the kinds of risk of leaving for good.
+     *
+     * @param handsOver whether the host passes its shards to other members when it leaves
+     */
+    List<BuiltInProblem> reasonsNotToLeave(boolean handsOver) {
+        List<BuiltInProblem> reasons = reasons();
+        reasons.remove(BuiltInProblem.SINGLE_REPLICA);
+        if (onlyCopies > 0 && !handsOver) {
+            reasons.add(0, BuiltInProblem.SINGLE_REPLICA);
         }
         return reasons;
     }
@@ -200,23 +219,8 @@ public record RestartSafety(
         return risks;
     }
 
-    /** Tells whether the node may stop now: nothing is at risk. */
+    /** Tells whether no shard is at risk. */
     public boolean isSafe() {
-        return isSafeToLeave() && singleReplica.isEmpty();
-    }
-
-    /** Tells whether the node may stop now, provided that another member is ready for its movable shards. */
-    boolean isSafeIfShardsMove() {
-        return List.of(BuiltInProblem.NO_READY_MEMBER).containsAll(reasons());
-    }
-
-    /** Tells whether the node may leave permanently. A single replica is no risk, since the node hands it over. */
-    public boolean isSafeToLeave() {
-        return !incomplete
-                && quorumLoss.isEmpty()
-                && offline.isEmpty()
-                && belowMinInSync.isEmpty()
-                && noReadyMember.isEmpty()
-                && membersNotReady.isEmpty();
+        return reasons().isEmpty();
     }
 }

@@ -35,13 +35,15 @@ public final class RestartSafetyRoute {
             ShardProvider shards,
             Callable<RestartSafety> shardSafety,
             boolean singleNode,
+            RestartDecision decision,
             ProviderCallTracker shardCalls,
             LaneExecutor lane,
             EventLoopScheduler loop) {
         ProviderExecutor executor = new ProviderExecutor("shards'", shardCalls, lane, loop);
         return draft().handledBy(request -> respond(
                 request,
-                () -> executor.submit(shardSafety).thenApply(safety -> singleNode ? safety.forOnlyMember() : safety),
+                () -> decision.ask(() ->
+                        executor.submit(shardSafety).thenApply(safety -> singleNode ? safety.forOnlyMember() : safety)),
                 shards,
                 executor,
                 shard -> Optional.empty()));
@@ -55,13 +57,13 @@ public final class RestartSafetyRoute {
      */
     static Response respond(
             Request request,
-            Supplier<CompletionStage<RestartSafety>> verdict,
+            Supplier<CompletionStage<RestartVerdict>> verdict,
             ShardProvider shards,
             ProviderExecutor executor,
             IntFunction<Optional<String>> leaders) {
         RequestNotes notes = request.notes();
         Optional<RequestedShardReplicas> table = RequestedShardReplicas.of(request);
-        CompletionStage<RestartSafety> complete = table.isEmpty()
+        CompletionStage<RestartVerdict> complete = table.isEmpty()
                 ? verdict.get()
                 : verdict.get()
                         .thenCompose(safety -> executor.submit(() -> {

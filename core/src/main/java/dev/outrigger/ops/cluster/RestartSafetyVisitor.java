@@ -31,6 +31,7 @@ final class RestartSafetyVisitor implements ReplicaVisitor, NamedShardListener {
     private boolean disordered;
     private long localReplicas;
     private long localInSync;
+    private int onlyCopies;
     private boolean hasRemoteReplica;
     private boolean incomplete;
     private boolean hasShard;
@@ -47,6 +48,7 @@ final class RestartSafetyVisitor implements ReplicaVisitor, NamedShardListener {
     private int voters;
     private int remoteRunningVoters;
     private int remoteInSync;
+    private boolean existsLocally;
     private boolean runsLocally;
     private boolean votesLocally;
     private boolean isInSyncLocally;
@@ -95,9 +97,9 @@ final class RestartSafetyVisitor implements ReplicaVisitor, NamedShardListener {
     /**
      * Returns the result of the visit.
      *
-     * @param started whether the node had started before the visit. If not, it may have replicas that it does not report yet
+     * @param wasReady whether the node had ever been ready before the visit. If not, it may have replicas that it does not report yet
      */
-    RestartSafety result(boolean started) {
+    RestartSafety result(boolean wasReady) {
         finishShard();
         if (disordered && ids.build().distinct().count() < entries) {
             markIncomplete("an id that is repeated, so that each entry may have only some of the replicas");
@@ -108,9 +110,9 @@ final class RestartSafetyVisitor implements ReplicaVisitor, NamedShardListener {
                 belowMinInSync,
                 singleReplica,
                 noReadyMember,
-                List.of(),
+                onlyCopies,
                 names,
-                recoveredPercent(started && !incomplete),
+                recoveredPercent(wasReady && !incomplete),
                 hasRemoteReplica || !noReadyMember.isEmpty(),
                 incomplete);
     }
@@ -142,6 +144,7 @@ final class RestartSafetyVisitor implements ReplicaVisitor, NamedShardListener {
         voters = 0;
         remoteRunningVoters = 0;
         remoteInSync = 0;
+        existsLocally = false;
         runsLocally = false;
         votesLocally = false;
         isInSyncLocally = false;
@@ -156,6 +159,7 @@ final class RestartSafetyVisitor implements ReplicaVisitor, NamedShardListener {
             case LOCAL -> {
                 localReplicas++;
                 localInSync += inSync ? 1 : 0;
+                existsLocally = true;
                 runsLocally |= runs;
                 votesLocally |= votes && runs;
                 isInSyncLocally |= inSync;
@@ -173,6 +177,10 @@ final class RestartSafetyVisitor implements ReplicaVisitor, NamedShardListener {
             return;
         }
         addIf(movable, noReadyMember);
+        // A stopped replica is no risk for a restart, but its data may be all there is.
+        if (existsLocally && !movable && remoteInSync == 0 && (replicas == 1 || !runsLocally)) {
+            onlyCopies++;
+        }
         if (replicas == 0) {
             markIncomplete(describe() + ", which has no replica");
         } else if (replicas == 1) {

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShardMetrics {
 
-    private static final long MAX_AGE_NANOS = Duration.ofSeconds(15).toNanos();
+    /** The age up to which a verdict may rest on the host's report of its replicas. */
+    public static final Duration MAX_AGE = Duration.ofSeconds(15);
 
     private final ShardChangeCounter changes = new ShardChangeCounter();
     private final Callable<RestartSafety> shardSafety;
@@ -49,8 +50,7 @@ public final class ShardMetrics {
         this.nanoTime = nanoTime;
     }
 
-    /** Whether a restart is safe, provided that the movable shards can move. */
-    private record Safety(boolean safe, boolean hasMovable, boolean hasRemoteReplica, long nanos) {}
+    private record Safety(RestartSafety risks, long nanos) {}
 
     /** Returns what must take part in the polls of the shards. */
     public ShardObserver observer() {
@@ -63,15 +63,14 @@ public final class ShardMetrics {
      * @throws Exception if the host throws
      */
     public void update() throws Exception {
-        RestartSafety current = calls.call(shardSafety);
-        boolean safe = (onlyMember.getAsBoolean() ? current.forOnlyMember() : current).isSafeIfShardsMove();
-        safety = new Safety(safe, !current.noReadyMember().isEmpty(), current.hasRemoteReplica(), nanoTime.getAsLong());
+        RestartSafety current = calls.call(shardSafety).abridged();
+        safety = new Safety(onlyMember.getAsBoolean() ? current.forOnlyMember() : current, nanoTime.getAsLong());
     }
 
     /** Tells whether the host's last report had a replica on another node. */
     public boolean hasRemoteReplica() {
         Safety latest = safety;
-        return latest != null && latest.hasRemoteReplica();
+        return latest != null && latest.risks().hasRemoteReplica();
     }
 
     /**
@@ -101,14 +100,10 @@ public final class ShardMetrics {
                                 safe -> safe ? 1 : 0)));
     }
 
-    /**
-     * Returns whether this node can go down now without risk for a shard; empty if that is not known, or the host has not said so for 15 s.
-     *
-     * @param hasReadyPeer whether another member can take over the movable shards; empty if that is not known
-     */
-    public Optional<Boolean> shardsAllowRestart(Optional<Boolean> hasReadyPeer) {
+    /** Returns the last risks of the shards, with only one shard for each; empty if they are older than {@link #MAX_AGE}. */
+    public Optional<RestartSafety> recentRisks() {
         return Optional.ofNullable(safety)
-                .filter(latest -> nanoTime.getAsLong() - latest.nanos() <= MAX_AGE_NANOS)
-                .flatMap(latest -> latest.safe() && latest.hasMovable() ? hasReadyPeer : Optional.of(latest.safe()));
+                .filter(latest -> nanoTime.getAsLong() - latest.nanos() <= MAX_AGE.toNanos())
+                .map(Safety::risks);
     }
 }

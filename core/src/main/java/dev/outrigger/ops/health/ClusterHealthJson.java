@@ -67,6 +67,7 @@ final class ClusterHealthJson {
                 .objects("not_well", cluster.problems(), (fields, member) -> write(fields, member, cluster.names()))
                 .object("missing_shards", fields -> write(fields, cluster.missing(), cluster.names()))
                 .objects("nodes", cluster.rows(), ClusterHealthJson::write);
+        cluster.membersAge().ifPresent(age -> json.field("members_age_seconds", age.toSeconds()));
     }
 
     private static void write(JsonWriter json, MemberHealth member, Map<Integer, String> names) {
@@ -152,6 +153,11 @@ final class ClusterHealthJson {
                                 + " seconds. Finding them needs several members that all report their shards, and ids"
                                 + " that run from 0 without gaps.")
                 .field("nodes", JsonSchema.listOf(rowSchema()), "All members, sorted by address.")
+                .optional(
+                        "members_age_seconds",
+                        JsonSchema.integer(),
+                        "How old the list of members and their statuses is, because the host fails or its engine is"
+                                + " closed. Absent if the list is current.")
                 .named("ClusterHealth");
     }
 }

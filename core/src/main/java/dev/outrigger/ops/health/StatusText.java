@@ -202,6 +202,7 @@ public final class StatusText implements Handler {
         if (cluster.rows().size() > MAX_MEMBERS) {
             members.add("and " + (cluster.rows().size() - MAX_MEMBERS) + " more");
         }
+        cluster.membersAge().ifPresent(age -> members.add("this list of members is " + brief(age) + " old"));
         return members;
     }
 

@@ -46,7 +46,7 @@ class ClusterAssessmentTest {
     }
 
     private ClusterHealth result(Set<String> newlyAway) {
-        return assessment.result("n1", assessment.missing(Optional.of(6), false), newlyAway);
+        return assessment.result("n1", assessment.missing(Optional.of(6), false).orElse(ShardIdSet.NONE), newlyAway);
     }
 
     @Test
@@ -59,8 +59,8 @@ class ClusterAssessmentTest {
                 MemberStatus.UP,
                 new MemberSummary(OverallStatus.HEALTHY, "", true, Optional.of(shards), Optional.empty()));
 
-        assertThat(alone.missing(Optional.of(6), true)).hasToString("3-5");
-        assertThat(alone.missing(Optional.of(6), false).isEmpty()).isTrue();
+        assertThat(alone.missing(Optional.of(6), true).orElseThrow()).hasToString("3-5");
+        assertThat(alone.missing(Optional.of(6), false)).isEmpty();
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.outrigger.cluster.ClusterState;
 import dev.outrigger.cluster.Member;
 import dev.outrigger.cluster.MemberStatus;
 import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.health.internal.HostCalls;
 import dev.outrigger.ops.ManualScheduler;
 import dev.outrigger.testing.ManualClock;
 import java.time.Duration;
@@ -27,6 +28,7 @@ class ClusterLeaveTest {
     private final FakeHost host = new FakeHost();
     private final ClusterLeave leave = new ClusterLeave(
             host,
+            HostCalls.NEVER_PAUSED,
             () -> events.add("drained"),
             DELAY,
             loop,
@@ -44,7 +46,7 @@ class ClusterLeaveTest {
     @Test
     void theHostIsCalledAfterTheDrainDelay() {
         assertThat(leave.isLeavingOrLeft()).isFalse();
-        leave.begin();
+        leave.begin(ClusterLeave.Condition.NONE);
         assertThat(leave.isLeavingOrLeft()).isTrue();
         assertThat(events).containsExactly("drained", "cluster.leave begun");
         advance(DELAY.minusMillis(1));
@@ -57,12 +59,12 @@ class ClusterLeaveTest {
 
     @Test
     void aSecondLeaveHasNoEffect() {
-        leave.begin();
-        leave.begin();
+        leave.begin(ClusterLeave.Condition.NONE);
+        leave.begin(ClusterLeave.Condition.NONE);
         advance(DELAY);
-        leave.begin();
+        leave.begin(ClusterLeave.Condition.NONE);
         await().until(() -> events.contains("cluster.leave done"));
-        leave.begin();
+        leave.begin(ClusterLeave.Condition.NONE);
         advance(DELAY);
         assertThat(events).hasSize(4);
     }
@@ -70,13 +72,13 @@ class ClusterLeaveTest {
     @Test
     void aFailedLeaveIsRetriedOnRequestWithoutDelay() {
         host.failing = true;
-        leave.begin();
+        leave.begin(ClusterLeave.Condition.NONE);
         advance(DELAY);
         await().until(() -> events.contains("cluster.leave failed"));
         assertThat(leave.hasFailed()).isTrue();
         assertThat(leave.isLeavingOrLeft()).isFalse();
         host.failing = false;
-        leave.begin();
+        leave.begin(ClusterLeave.Condition.NONE);
         assertThat(leave.hasFailed()).isFalse();
         advance(Duration.ZERO);
         await().until(() -> events.contains("cluster.leave done"));
@@ -100,7 +102,7 @@ class ClusterLeaveTest {
                 throw new OutOfMemoryError("unable to create native thread");
             }
         };
-        leave.begin();
+        leave.begin(ClusterLeave.Condition.NONE);
         limit.set("reached");
         try {
             advance(DELAY);
@@ -110,14 +112,14 @@ class ClusterLeaveTest {
         assertThat(leave.hasFailed()).isTrue();
         assertThat(events).containsExactly("drained", "cluster.leave begun", "cluster.leave failed");
 
-        leave.begin();
+        leave.begin(ClusterLeave.Condition.NONE);
         advance(Duration.ZERO);
         await().until(() -> events.contains("cluster.leave done"));
     }
 
     @Test
     void closingCancelsALeaveThatHasNotReachedTheHost() {
-        leave.begin();
+        leave.begin(ClusterLeave.Condition.NONE);
         leave.close(Duration.ZERO);
         advance(DELAY);
         assertThat(events).containsExactly("drained", "cluster.leave begun");
@@ -126,7 +128,7 @@ class ClusterLeaveTest {
     @Test
     void closeWaitsForAHungHostOnlyUntilItsTimeout() {
         host.hanging = true;
-        leave.begin();
+        leave.begin(ClusterLeave.Condition.NONE);
         advance(DELAY);
         await().until(() -> events.contains("left on outrigger-leave"));
         leave.close(Duration.ofMillis(1));

@@ -20,6 +20,7 @@ import dev.outrigger.shard.ShardState;
 import dev.outrigger.shard.ShardStatus;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RestartSafetyTest {
@@ -30,9 +31,9 @@ class RestartSafetyTest {
     void aNodeWithoutShardsMayStop() throws Exception {
         assertThat(verdict())
                 .isEqualTo(new RestartSafety(
-                        List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), 100, false, false));
+                        List.of(), List.of(), List.of(), List.of(), List.of(), 0, Map.of(), 100, false, false));
         assertThat(verdict().isSafe()).isTrue();
-        assertThat(verdict().isSafeToLeave()).isTrue();
+        assertThat(verdict().reasonsNotToLeave(false)).isEmpty();
     }
 
     @Test
@@ -47,7 +48,7 @@ class RestartSafetyTest {
         assertThat(verdict().quorumLoss()).containsExactly(7);
         assertThat(verdict().offline()).isEmpty();
         assertThat(verdict().isSafe()).isFalse();
-        assertThat(verdict().isSafeToLeave()).isFalse();
+        assertThat(verdict().reasonsNotToLeave(true)).isNotEmpty();
     }
 
     @Test
@@ -97,7 +98,7 @@ class RestartSafetyTest {
         replicas.shard(5).with(LOCAL, NON_VOTER, IN_SYNC).with(REMOTE, NON_VOTER, OFFLINE, IN_SYNC);
         assertThat(verdict().offline()).containsExactly(1, 2, 3);
         assertThat(verdict().quorumLoss()).isEmpty();
-        assertThat(verdict().isSafeToLeave()).isFalse();
+        assertThat(verdict().reasonsNotToLeave(true)).isNotEmpty();
     }
 
     @Test
@@ -105,16 +106,7 @@ class RestartSafetyTest {
         replicas.shard(9, 2).with(LOCAL, VOTER, IN_SYNC).with(REMOTE, VOTER, OFFLINE, OFFLINE);
         assertThat(verdict())
                 .isEqualTo(new RestartSafety(
-                        List.of(9),
-                        List.of(9),
-                        List.of(9),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        Map.of(),
-                        100,
-                        true,
-                        false));
+                        List.of(9), List.of(9), List.of(9), List.of(), List.of(), 0, Map.of(), 100, true, false));
     }
 
     @Test
@@ -124,7 +116,7 @@ class RestartSafetyTest {
         replicas.shard(3, 0).with(LOCAL, NON_VOTER, IN_SYNC).with(REMOTE, NON_VOTER, IN_SYNC, OFFLINE);
         assertThat(verdict().belowMinInSync()).containsExactly(1);
         assertThat(verdict().isSafe()).isFalse();
-        assertThat(verdict().isSafeToLeave()).isFalse();
+        assertThat(verdict().reasonsNotToLeave(true)).isNotEmpty();
     }
 
     @Test
@@ -134,7 +126,7 @@ class RestartSafetyTest {
     }
 
     @Test
-    void aSingleReplicaPreventsARestartButNotALeave() throws Exception {
+    void aSingleReplicaPreventsARestartAndALeaveThatDoesNotHandItOver() throws Exception {
         replicas.shard(1, 1).with(LOCAL, VOTER, IN_SYNC);
         replicas.shard(2).with(LOCAL, NON_VOTER, BEHIND);
         replicas.shard(3).with(LOCAL, NON_VOTER, OFFLINE);
@@ -144,7 +136,18 @@ class RestartSafetyTest {
         assertThat(verdict().offline()).isEmpty();
         assertThat(verdict().belowMinInSync()).isEmpty();
         assertThat(verdict().isSafe()).isFalse();
-        assertThat(verdict().isSafeToLeave()).isTrue();
+        assertThat(verdict().reasonsNotToLeave(true)).isEmpty();
+        assertThat(verdict().reasonsNotToLeave(false)).containsExactly(BuiltInProblem.SINGLE_REPLICA);
+        assertThat(verdict().onlyCopies()).isEqualTo(3);
+    }
+
+    @Test
+    void aStoppedReplicaMayRestartButNotLeaveUnlessAnotherIsInSync() throws Exception {
+        replicas.shard(1).with(LOCAL, NON_VOTER, OFFLINE).with(REMOTE, NON_VOTER, IN_SYNC);
+        assertThat(verdict().reasonsNotToLeave(false)).isEmpty();
+        replicas.shard(2).with(LOCAL, NON_VOTER, OFFLINE).with(REMOTE, NON_VOTER, BEHIND);
+        assertThat(verdict().isSafe()).isTrue();
+        assertThat(verdict().reasonsNotToLeave(false)).containsExactly(BuiltInProblem.SINGLE_REPLICA);
     }
 
     @Test
@@ -153,18 +156,19 @@ class RestartSafetyTest {
         replicas.shard(2).with(LOCAL, NON_VOTER, BEHIND);
         assertThat(verdict().forOnlyMember())
                 .isEqualTo(new RestartSafety(
-                        List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), 50, false, false));
+                        List.of(), List.of(), List.of(), List.of(), List.of(), 2, Map.of(), 50, false, false));
         assertThat(verdict().forOnlyMember().isSafe()).isTrue();
     }
 
     @Test
     void aMemberThatIsNotReadyPreventsARestartAndALeave() throws Exception {
         replicas.shard(1).with(LOCAL, VOTER, IN_SYNC);
-        RestartSafety safety = verdict().withMembersNotReady(List.of("n2"));
-        assertThat(safety.reasons()).containsExactly(BuiltInProblem.SINGLE_REPLICA, BuiltInProblem.MEMBERS_NOT_READY);
-        assertThat(safety.isSafeToLeave()).isFalse();
-        assertThat(safety.forOnlyMember().isSafe()).isFalse();
-        assertThat(safety.forOnlyMember().withMembersNotReady(List.of()).isSafe())
+        RestartVerdict verdict = new RestartVerdict(verdict(), List.of("n2"), Optional.empty());
+        assertThat(verdict.reasons()).containsExactly(BuiltInProblem.SINGLE_REPLICA, BuiltInProblem.MEMBERS_NOT_READY);
+        assertThat(verdict.reasonsNotToLeave(true)).containsExactly(BuiltInProblem.MEMBERS_NOT_READY);
+        assertThat(new RestartVerdict(verdict().forOnlyMember(), List.of("n2"), Optional.empty()).isSafe())
+                .isFalse();
+        assertThat(new RestartVerdict(verdict().forOnlyMember(), List.of(), Optional.empty()).isSafe())
                 .isTrue();
     }
 
@@ -179,7 +183,7 @@ class RestartSafetyTest {
     }
 
     @Test
-    void aNodeThatHasNotStartedIsNotRecoveredWithTheReplicasThatItReportsSoFar() throws Exception {
+    void aNodeThatWasNeverReadyIsNotRecoveredWithTheReplicasThatItReportsSoFar() throws Exception {
         replicas.shard(0).with(LOCAL, VOTER, IN_SYNC);
         FlawWarnings warnings = new ManualMonitor(HealthMonitor.builder()).healthMonitor.flawWarnings();
         assertThat(RestartSafety.reader(replicas, () -> false, warnings).call().recoveredPercent())
@@ -204,7 +208,7 @@ class RestartSafetyTest {
                         ShardState.unreplicated(5, ShardStatus.UNAVAILABLE)));
         assertThat(RestartSafety.of(plain))
                 .isEqualTo(new RestartSafety(
-                        List.of(), List.of(), List.of(), List.of(3), List.of(), List.of(), Map.of(), 50, false, false));
+                        List.of(), List.of(), List.of(), List.of(3), List.of(), 2, Map.of(), 50, false, false));
     }
 
     @Test
@@ -244,7 +248,7 @@ class RestartSafetyTest {
         replicas.shard(0).with(REMOTE, VOTER, OFFLINE, OFFLINE);
 
         assertThat(verdict().isSafe()).isFalse();
-        assertThat(verdict().isSafeToLeave()).isFalse();
+        assertThat(verdict().reasonsNotToLeave(true)).isNotEmpty();
     }
 
     @Test
@@ -271,16 +275,7 @@ class RestartSafetyTest {
     @Test
     void thePercentageIsValidated() {
         assertThatThrownBy(() -> new RestartSafety(
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        Map.of(),
-                        Double.NaN,
-                        false,
-                        false))
+                        List.of(), List.of(), List.of(), List.of(), List.of(), 0, Map.of(), Double.NaN, false, false))
                 .hasMessage("recoveredPercent: NaN (expected: 0 to 100)");
     }
 
@@ -302,7 +297,7 @@ class RestartSafetyTest {
         RestartSafety safety = RestartSafety.of(provider).forOnlyMember();
         assertThat(safety.reasons()).containsExactly(BuiltInProblem.REPLICAS_UNKNOWN);
         assertThat(safety.isSafe()).isFalse();
-        assertThat(safety.isSafeToLeave()).isFalse();
+        assertThat(safety.reasonsNotToLeave(true)).isNotEmpty();
         assertThat(safety.recoveredPercent()).isLessThan(100);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.cluster.internal.ProviderCallTracker;
 import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.health.internal.HostCalls;
 import dev.outrigger.health.internal.ManualMonitor;
 import dev.outrigger.metrics.internal.ExpositionFormat;
 import dev.outrigger.metrics.internal.MetricsCollector;
@@ -73,7 +74,11 @@ class ShardMetricsTest {
     private String text() {
         return MetricsRenderer.render(
                 MetricsCollector.of(
-                                "x", List.of(metrics.source("x", () -> metrics.shardsAllowRestart(Optional.empty()))))
+                                "x",
+                                List.of(metrics.source(
+                                        "x",
+                                        () -> new RestartDecision(HostCalls.NEVER_PAUSED, Optional::empty)
+                                                .isSafe(metrics.recentRisks()))))
                         .collect(),
                 ExpositionFormat.TEXT_0_0_4);
     }

@@ -67,7 +67,8 @@ class ClusterOfOneTest {
                 .isEqualTo(401);
         assertThat(post("/cluster/down", "{\"address\":\"kv-node\"}").statusCode())
                 .isEqualTo(409);
-        assertThat(post("/cluster/leave", "").body()).isEqualTo("{\"status\":\"leaving\"}\n");
+        assertThat(post("/cluster/leave", "").body()).contains("single_replica", "\"status\":409");
+        assertThat(post("/cluster/leave?force=true", "").body()).isEqualTo("{\"status\":\"leaving\"}\n");
         assertThat(get("/ready").statusCode()).isEqualTo(503);
         await().until(() -> get("/cluster/members").body().contains("\"status\":\"removed\""));
         assertThat(post("/cluster/leave", "").statusCode()).isEqualTo(200);

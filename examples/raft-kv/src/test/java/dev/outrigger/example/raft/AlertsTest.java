@@ -47,8 +47,9 @@ class AlertsTest {
                     .endsWith("\"result\":[]}}");
             // An evaluation a second: none was close to the five minutes after which the first alerts fire. The others
             // need longer.
-            assertThat(prometheus.answer(
-                            "count_over_time(ALERTS{alertname=~\"DataNodeDown|ShardsUnavailable\"}[10m]) > 150"))
+            assertThat(
+                            prometheus.answer(
+                                    "count_over_time(ALERTS{alertname=~\"DataNodeDown|ShardsUnavailable|ShardsMissing\"}[10m]) > 150"))
                     .endsWith("\"result\":[]}}");
         }
     }
@@ -87,6 +88,7 @@ class AlertsTest {
             awaitAlert(prometheus, "RedundancyLost", "raft-kv");
             cluster.kill("n2");
             awaitAlert(prometheus, "ShardsUnavailable", "raft-kv");
+            awaitAlert(prometheus, "ShardsMissing", "raft-kv");
             awaitAlert(prometheus, "DataNodeNotReady", "raft-kv");
             awaitAlert(prometheus, "CertificateExpires", "neglected");
             awaitAlert(prometheus, "BackupDamaged", "neglected");
@@ -103,7 +105,7 @@ class AlertsTest {
             // ShardRecoveryStalled needs named shards. It fires in the scenarios of Kafka Streams and Pekko.
             assertThat(ALERT.matcher(rules).results().map(alert -> alert.group(1)))
                     .filteredOn(name -> !name.equals("ShardRecoveryStalled"))
-                    .hasSize(12);
+                    .hasSize(13);
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.Set;
 /**
  * A cluster with one member, which is the leader and has all shards. It offers operators the same routes as a cluster of several nodes.
  *
- * <p>To leave the cluster, the node writes all data to the disk and changes its status.
+ * <p>To leave the cluster, the node writes all data to the disk and changes its status. Nobody takes its shards over, so the request needs {@code ?force=true}.
  */
 final class SingleNodeClusterProvider implements ClusterProvider {
 

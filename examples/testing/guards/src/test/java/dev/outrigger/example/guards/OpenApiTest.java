@@ -46,9 +46,10 @@ final class OpenApiTest {
     /** Must come after the routes that need the backup. */
     private static final String DELETION = "DELETE /api/v1/backups/{id}";
 
-    /** The routes that do not answer with 200: there is no other member to declare down, a job that has ended cannot be canceled, and the table exists. */
+    /** The routes that do not answer with 200: there is no other member to declare down or to take the shards, a job that has ended cannot be canceled, and the table exists. */
     private static final Map<String, Integer> EXPECTED = Map.ofEntries(
             Map.entry("POST /cluster/down", 404),
+            Map.entry("POST " + LAST, 409),
             Map.entry("DELETE /api/v1/secrets/{key}", 204),
             Map.entry("POST /api/v1/jobs/{id}/cancel", 409),
             Map.entry("POST /api/v1/jobs/{id}/retry", 409),

@@ -193,6 +193,37 @@ final class SidecarGuidesTest {
 
     @Test
     @Tag("documents")
+    void theGateOpensOnceTheEngineListsItsShardsAndBeforeTheyRecover() throws Exception {
+        try (PageExample page = compile("clusters")) {
+            List<Object> partitions = new CopyOnWriteArrayList<>();
+            Object recovering = page.create("Partition", "orders-0", null, 5L, 10L);
+            AtomicBoolean stopped = new AtomicBoolean();
+            Runnable stop = () -> stopped.set(true);
+            OpsSidecar node = start(page, "GatedNode.startSidecar", 0, partitions, stop);
+            node.runChecks();
+            assertThat(get(node, "/startup")).startsWith("503");
+            assertThat(get(node, "/ready")).startsWith("503").contains("gate:engine");
+            assertThat(get(node, "/cluster/restart-safety")).contains("\"recovered_percent\":0.0");
+
+            Runnable open = () -> partitions.add(recovering);
+            page.call(Void.class, "GatedNode.startEngine", node, open);
+
+            assertThat(get(node, "/ready")).startsWith("503").doesNotContain("gate:engine");
+            assertThat(get(node, "/startup")).startsWith("200");
+            assertThat(get(node, "/metrics")).contains("\noutrigger_waits_for_recovery 1\n");
+
+            partitions.set(0, page.create("Partition", "orders-0", null, 10L, 10L));
+            node.runChecks();
+            assertThat(get(node, "/ready")).startsWith("200");
+            assertThat(get(node, "/cluster/restart-safety")).contains("\"recovered_percent\":100.0");
+
+            node.close(Duration.ZERO);
+            assertThat(stopped).isTrue();
+        }
+    }
+
+    @Test
+    @Tag("documents")
     void aLostShardDegradesTheNodeAndALostReplicaForbidsARestart() throws Exception {
         IntPredicate works = id -> id != 2;
         try (PageExample page = compile("clusters")) {

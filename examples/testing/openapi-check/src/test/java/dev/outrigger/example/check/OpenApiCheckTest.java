@@ -272,14 +272,15 @@ final class OpenApiCheckTest {
         write(400, "POST /cluster/down", "/cluster/down", "{\"address\":\"\"}");
         write(404, "POST /cluster/down", "/cluster/down", "{\"address\":\"other\"}");
         write(409, "POST /cluster/down", "/cluster/down", "{\"address\":\"kv-node\"}");
-        write(200, "POST /cluster/leave", "/cluster/leave", "");
+        write(409, "POST /cluster/leave", "/cluster/leave", "");
+        write(200, "POST /cluster/leave", "/cluster/leave?force=true", "");
         get(503, "/ready");
         get(503, "/readyz?verbose", "/readyz");
         get(404, "/ready?drain=404", "/ready");
         get(404, "/health/quick?drain=404", "/health/quick");
         get(503, "/health/quick");
         write(503, "DELETE " + secret, "/api/v1/secrets/s3.key", "");
-        write(200, "POST /cluster/leave", "/cluster/leave?force=true", "");
+        write(200, "POST /cluster/leave", "/cluster/leave", "");
     }
 
     private void get(int status, String path) throws Exception {
