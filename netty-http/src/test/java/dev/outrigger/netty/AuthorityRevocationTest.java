@@ -153,7 +153,7 @@ final class AuthorityRevocationTest {
     void anEventStreamEndsWhenTheFileIsGone(boolean required) throws IOException {
         start(required);
         try (RawClient client = new RawClient(connect(reader))) {
-            client.send("GET /events HTTP/1.1\r\nHost: a\r\n\r\n").readUntil("\r\n\r\n");
+            client.send("GET /events HTTP/1.1\r\nHost: a\r\n\r\n" + REQUEST).readUntil("\r\n\r\n");
             server.advance(Duration.ofSeconds(16));
             assertThat(client.readUntil(":\n\n\r\n")).isEqualTo("3\r\n:\n\n\r\n");
 
@@ -162,6 +162,7 @@ final class AuthorityRevocationTest {
             read();
             server.advance(Duration.ofSeconds(2));
             assertThat(client.readUntil("0\r\n\r\n")).isEqualTo("0\r\n\r\n");
+            assertThat(client.readToEnd()).as("the request behind the stream").doesNotContain("secret");
             await().until(() -> feed.closedBy().size() == 1);
         }
     }

@@ -210,7 +210,7 @@ public final class AccessFile<T> implements WatchedResource {
         return new Grant<>(
                 format.nothing,
                 Optional.of(WatchedFiles.describe(format.what, List.of(file), cause)
-                        + " Until then, this file admits nobody, and the node cannot start again."));
+                        + " Until the file is repaired, it admits nobody, and the node cannot start again."));
     }
 
     private void reportUnknownContent(String cause) {

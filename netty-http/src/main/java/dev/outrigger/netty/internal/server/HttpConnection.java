@@ -278,7 +278,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     /** Called by the {@link ResponseWriter} when the whole response has been handed to the channel. */
     void responseCompleted() {
         exchange.completed();
-        if (!exchange.isKeepAlive()) {
+        // A request that has waited behind a long response was checked for its certificate only when it arrived.
+        if (!exchange.isKeepAlive() || (!processing && peer.lacksRequiredCertificate())) {
             closeAfterResponse();
             return;
         }
