@@ -22,8 +22,10 @@ import dev.outrigger.http.Problem;
 import dev.outrigger.http.Query;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
+import dev.outrigger.http.internal.LocalClient;
 import dev.outrigger.http.internal.PercentDecoding;
 import dev.outrigger.http.internal.RouteTable;
+import dev.outrigger.http.internal.TrustedProxies;
 import dev.outrigger.log.Log;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.shard.ShardProvider;
@@ -229,6 +231,7 @@ public final class HealthRoutes {
                 ConnectivityStatus.class,
                 EventLoopScheduler.class,
                 HealthRoutes.class,
+                LocalClient.class,
                 MemberStatus.class,
                 OverallStatus.class,
                 PercentDecoding.class,
@@ -243,6 +246,7 @@ public final class HealthRoutes {
                 ShardListResponse.class,
                 ShardPageQuery.class,
                 StatusText.class,
+                TrustedProxies.class,
                 TypedValues.class));
         HealthReport failed = FailureWarmUp.run();
         for (HealthReport report : List.of(failed, failed.withMonitor(MonitorState.DEAD))) {
