@@ -68,15 +68,16 @@ public final class LastAnswer<T> implements Callable<T> {
     }
 
     private T ask() throws Exception {
-        T value = null;
+        boolean answered = false;
         try {
-            value = host.call();
-            if (value != null) {
+            T value = host.call();
+            answered = value != null;
+            if (answered) {
                 last = new Answer<>(value, nanoTime.getAsLong());
             }
             return value;
         } finally {
-            failed = value == null;
+            failed = !answered;
         }
     }
 
