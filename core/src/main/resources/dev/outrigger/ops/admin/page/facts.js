@@ -23,7 +23,7 @@ function restart(status, answer) {
     const nodes = status.cluster?.nodes ?? [];
     if (nodes.length < 2) {
         if (waitsForJob(status).length > 0) {
-            return ['No', 'A restart would interrupt a job.'];
+            return ['No', 'A job has closed or blocked the engine. See the advice above.'];
         }
         const isSafe = answer?.safe ?? nodes[0]?.restart_safe;
         if (isSafe == null) {

@@ -12,10 +12,10 @@ export const pagesOfMembers = connections =>
         .filter(client => client.kind === 'peer')
         .map(client => [client.name, client.url]));
 
-/** Returns the members whose problem advises to wait for a job. */
+/** Returns the members whose engine a job has closed or blocked. */
 export const waitsForJob = ({ problems = [] }) => problems.filter(({ reason }) => reason.startsWith('pause:')).map(({ member }) => member);
 
-/** That advice overrules the answer about the replicas, which may be some seconds older. */
+/** Such a job overrules the answer about the replicas, which may be some seconds older. */
 export const isRestartSafe = (status, node) => (waitsForJob(status).includes(node.address) ? false : node.restart_safe);
 
 export const members = ({ status, connections }) =>

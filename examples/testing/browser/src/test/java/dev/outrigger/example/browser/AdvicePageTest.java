@@ -81,7 +81,7 @@ class AdvicePageTest extends RestartableNodeFixture {
         changeStatus(
                 "status.problems = [{ reason: 'pause:7', member: 'node-1', message: 'A job blocks the engine', action: 'Wait.' }]");
 
-        awaitText("#facts", "Safe to restart?\nNo\nA restart would interrupt a job.");
+        awaitText("#facts", "Safe to restart?\nNo\nA job has closed or blocked the engine.");
         assertNeverSeen();
     }
 

@@ -57,16 +57,16 @@ class RestartPageTest extends RestartableNodeFixture {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             overview | true  | #facts a[href^='#/backup/'] | #facts   | None
             overview | false | #facts a[href^='#/backup/'] | #facts   | Uncertain
-            checks   | true  | [data-check=of-run-1]       | #view    | backup-upkeep
+            checks   | true  | [data-check=of-run-1]       | #view    | of-run-2
             checks   | false | [data-check=of-run-1]       | #view    | may have lost its data
-            shards   | true  | [data-shard='1']            | #shards  | 2
-            shards   | false | [data-shard='1']            | #shards  | 2
+            shards   | true  | [data-shard='1']            | #shards  | 2 Healthy
+            shards   | false | [data-shard='1']            | #shards  | 2 Healthy
             backups  | true  | [data-backup]               | #view    | There is no backup yet
             backups  | false | #jobs [data-job]            | #backups | suggested for restore
-            backup   | true  | #backup .word.good          | #backup  | night
+            backup   | true  | #backup .word.good          | #backup  | There is no backup 'night'
             backup   | false | #backup:not(:has(.mark))    | #backup  | suggested for restore
             job      | true  | #job                        | #job     | completed
-            job      | false | #job                        | #view    | job
+            job      | false | #job                        | #view    | has no job with this id
             """)
     void noViewShowsDataOfThePreviousProcess(String view, boolean keepsDisk, String old, String selector, String text)
             throws IOException {
@@ -78,7 +78,8 @@ class RestartPageTest extends RestartableNodeFixture {
 
         awaitText(selector, text);
         browser.screenshot("restart-" + view + (keepsDisk ? "-with" : "-without") + "-disk");
-        assertThat(browser.count(old)).isEqualTo(view.equals("job") && keepsDisk ? 1 : 0);
+        boolean isStillTrue = view.equals("job") && keepsDisk;
+        assertThat(browser.count(old)).isEqualTo(isStillTrue ? 1 : 0);
     }
 
     private String addressOf(String view) {
