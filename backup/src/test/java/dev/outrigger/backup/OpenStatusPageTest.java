@@ -50,7 +50,7 @@ class OpenStatusPageTest {
 
     @Test
     void thePageAcceptsARecentListing() throws IOException {
-        try (InputStream script = Backups.class.getResourceAsStream("/META-INF/outrigger/page/backups.js")) {
+        try (InputStream script = Backups.class.getResourceAsStream("/META-INF/outrigger/page/catalog.js")) {
             assertThat(new String(script.readAllBytes(), UTF_8)).contains("backups?limit=${limit}&cached=true");
         }
     }
