@@ -1,8 +1,8 @@
 package dev.outrigger.file;
 
 /**
- * Thrown at startup if a required file or environment variable is missing, unreadable, empty or malformed. Never thrown later: if
- * a file becomes unusable, its last valid content stays in use.
+ * Thrown at startup if a required file or environment variable is missing, unreadable, empty or malformed. If a file becomes
+ * unusable later, the log and a check report that instead.
  */
 public final class UnusableFileException extends IllegalArgumentException {
 

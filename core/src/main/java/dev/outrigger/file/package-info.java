@@ -1,7 +1,8 @@
 /**
  * Files that an operator provides. {@link dev.outrigger.file.TextFile} reads a token or a password from a file.
  * {@link dev.outrigger.file.UnusableFileException} reports that a configured file cannot be used. A
- * {@link dev.outrigger.file.WatchedResource} is loaded again when its files change.
+ * {@link dev.outrigger.file.WatchedResource} is loaded again when its files change. An
+ * {@link dev.outrigger.file.AccessFile} is one that grants access.
  */
 @NullMarked
 package dev.outrigger.file;

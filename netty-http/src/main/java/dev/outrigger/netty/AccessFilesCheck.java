@@ -1,6 +1,6 @@
 package dev.outrigger.netty;
 
-import dev.outrigger.file.internal.AccessFile;
+import dev.outrigger.file.AccessFile;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;

@@ -3,7 +3,6 @@ package dev.outrigger.netty;
 import dev.outrigger.accesslog.ClientTable;
 import dev.outrigger.cluster.ClusterProvider;
 import dev.outrigger.file.WatchedResource;
-import dev.outrigger.file.internal.AccessFile;
 import dev.outrigger.file.internal.FileWatch;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.Lifecycle;
@@ -87,7 +86,7 @@ import java.util.stream.Stream;
 /** Creates the parts of a sidecar from its settings, connects them, and starts them in order. Used by one thread. */
 final class SidecarAssembly {
 
-    static final Duration FILE_INTERVAL = AccessFile.SETTLE_TIME;
+    static final Duration FILE_INTERVAL = Duration.ofSeconds(5);
 
     private final SidecarConfig config;
     private final LibraryNames names;

@@ -3,8 +3,8 @@ package dev.outrigger.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.file.AccessFile;
 import dev.outrigger.file.WatchedResource;
-import dev.outrigger.file.internal.AccessFile;
 import dev.outrigger.http.Authenticator;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Response;

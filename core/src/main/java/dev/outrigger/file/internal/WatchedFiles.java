@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * A value that is parsed from one or more files. Changes are detected by content, not by modification time, since Kubernetes
  * replaces a symbolic link, and a restored file can be older than the one it replaces. If the files become unusable, the last valid value
- * stays in use, so a file that grants access must be an {@link AccessFile} instead.
+ * stays in use, so a file that grants access must be an {@link dev.outrigger.file.AccessFile} instead.
  *
  * <p>Any thread may call {@link #current()}, which is one volatile read.
  *
@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class WatchedFiles<T> implements WatchedResource {
 
     private static final Log LOG = Log.of("outrigger.files");
-    static final int MAX_BYTES = 1024 * 1024;
+    public static final int MAX_BYTES = 1024 * 1024;
     private static final int MAX_READS = 3;
 
     private final String name;
@@ -174,7 +174,7 @@ public final class WatchedFiles<T> implements WatchedResource {
     }
 
     /** Reads a file. Throws a {@link NamedFileException}, whose cause is the error of the system if there is one. */
-    static byte[] read(String what, Path file, int maxBytes) {
+    public static byte[] read(String what, Path file, int maxBytes) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] content = in.readNBytes(maxBytes + 1);
             if (content.length > maxBytes) {
@@ -195,7 +195,8 @@ public final class WatchedFiles<T> implements WatchedResource {
         return all.digest();
     }
 
-    static String describe(String what, List<Path> files, Exception e) {
+    /** Returns cause and remedy of a failure to read or parse files. */
+    public static String describe(String what, List<Path> files, Exception e) {
         if (e instanceof NamedFileException) {
             return String.valueOf(e.getMessage());
         }

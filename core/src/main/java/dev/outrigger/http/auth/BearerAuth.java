@@ -3,9 +3,9 @@ package dev.outrigger.http.auth;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.file.AccessFile;
 import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.file.WatchedResource;
-import dev.outrigger.file.internal.AccessFile;
 import dev.outrigger.http.Authenticator;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Principal;

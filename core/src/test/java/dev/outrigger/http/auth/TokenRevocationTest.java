@@ -4,8 +4,8 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.file.AccessFile;
 import dev.outrigger.file.UnusableFileException;
-import dev.outrigger.file.internal.AccessFile;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Principal;
 import dev.outrigger.ops.FakeRequest;

@@ -1,8 +1,8 @@
 package dev.outrigger.agent;
 
 import dev.outrigger.agent.PasswordGuard.Account;
+import dev.outrigger.file.AccessFile;
 import dev.outrigger.file.WatchedResource;
-import dev.outrigger.file.internal.AccessFile;
 import dev.outrigger.http.Authenticator;
 import dev.outrigger.http.PathTemplate;
 import dev.outrigger.http.Principal;

@@ -4,9 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import dev.outrigger.agent.PasswordGuard.Account;
-import dev.outrigger.file.internal.AccessFile;
-import dev.outrigger.file.internal.WatchedFiles.NamedFileException;
-import dev.outrigger.text.TypedText;
+import dev.outrigger.file.AccessFile;
+import dev.outrigger.file.UnusableFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +45,7 @@ final class PasswordFile implements AccessFile.Parser<Account> {
             YamlMapping server = document.root()
                     .mapping(SERVER)
                     .filter(keys -> ExporterHttp.isOn(keys, "authentication"))
-                    .orElseThrow(() -> new NamedFileException(file + " has no password any more. Put"
+                    .orElseThrow(() -> new UnusableFileException("There is no password any more. Put"
                             + " httpServer.authentication back, or restart the process to serve without a password."));
             ExporterPassword password = ExporterPassword.read(server, variables);
             if (started) {
@@ -55,7 +54,7 @@ final class PasswordFile implements AccessFile.Parser<Account> {
             started = true;
             return Account.of(password);
         } catch (ExporterFileException e) {
-            throw new NamedFileException(String.valueOf(e.getMessage()), e);
+            throw new UnusableFileException(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -64,7 +63,8 @@ final class PasswordFile implements AccessFile.Parser<Account> {
         try {
             return new YamlDocument(file.toString(), content);
         } catch (ExporterFileException e) {
-            List<String> lines = TypedText.lines(TypedText.decode(content));
+            List<String> lines =
+                    YamlDocument.decode(content).replace("\uFEFF", "").lines().toList();
             long before = lines.stream()
                     .takeWhile(line -> !line.startsWith(SERVER + ":"))
                     .count();

@@ -67,8 +67,7 @@ final class YamlDocument {
      */
     YamlDocument(String name, byte[] content) {
         this.name = name;
-        boolean utf16 = content.length > 0 && (content[0] == (byte) 0xFE || content[0] == (byte) 0xFF);
-        String decoded = new String(content, utf16 ? UTF_16 : UTF_8);
+        String decoded = decode(content);
         // JSON may be indented with tabs, which YAML forbids.
         text = JSON_START.matcher(decoded).lookingAt() ? INDENT.matcher(decoded).replaceAll(" ") : decoded;
         Node node = compose(text);
@@ -83,6 +82,11 @@ final class YamlDocument {
                     line(node),
                     "The file must consist of keys with values. Write lines such as 'rules:', with a space after each colon.");
         }
+    }
+
+    static String decode(byte[] content) {
+        boolean utf16 = content.length > 0 && (content[0] == (byte) 0xFE || content[0] == (byte) 0xFF);
+        return new String(content, utf16 ? UTF_16 : UTF_8);
     }
 
     /**

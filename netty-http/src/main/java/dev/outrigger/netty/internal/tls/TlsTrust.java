@@ -1,8 +1,8 @@
 package dev.outrigger.netty.internal.tls;
 
+import dev.outrigger.file.AccessFile;
 import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.file.WatchedResource;
-import dev.outrigger.file.internal.AccessFile;
 import dev.outrigger.file.internal.WatchedFiles;
 import java.io.IOException;
 import java.nio.file.Path;

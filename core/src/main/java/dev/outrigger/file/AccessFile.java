@@ -1,7 +1,7 @@
-package dev.outrigger.file.internal;
+package dev.outrigger.file;
 
-import dev.outrigger.file.UnusableFileException;
-import dev.outrigger.file.WatchedResource;
+import dev.outrigger.file.internal.Digests;
+import dev.outrigger.file.internal.WatchedFiles;
 import dev.outrigger.file.internal.WatchedFiles.NamedFileException;
 import dev.outrigger.log.Log;
 import java.nio.file.NoSuchFileException;
@@ -16,12 +16,14 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * A file that grants access, such as one with tokens or with certificate authorities. Unlike {@link WatchedFiles}, it does not keep
- * its last valid content: what has left the file stops working, also if the file is now empty, missing or malformed.
+ * A file that grants access, such as one with tokens or with certificate authorities. What has left the file
+ * stops working, also if the file is now empty, missing or malformed.
  *
- * <p>A change counts once two reads, {@link #SETTLE_TIME} apart, find the same content or no file. A file that is being written thus
+ * <p>A change counts once two reads, 5 s apart, find the same content or no file. A file that is being written thus
  * neither locks anybody out, nor turns half a line into a token. Any other error of reading says nothing about the content, and
  * keeps the value.
+ *
+ * <p>The sidecar refreshes and checks the files that an authenticator returns from {@code Authenticator.watched()}.
  *
  * <p>Safe for any thread. {@link #current()} is one volatile read.
  *
@@ -30,7 +32,7 @@ import java.util.function.LongSupplier;
 public final class AccessFile<T> implements WatchedResource {
 
     /** How long a change must last before it counts. */
-    public static final Duration SETTLE_TIME = Duration.ofSeconds(5);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
 
     private static final Log LOG = Log.of("outrigger.files");
     private static final byte[] NO_FILE = {};
@@ -56,10 +58,12 @@ public final class AccessFile<T> implements WatchedResource {
     /**
      * A kind of file.
      *
+     * @param <T> what the file grants
      * @param name the name for metrics
      * @param what what messages call the content, in the plural
      * @param maxBytes the size of the largest file, in whole MiB
      * @param nothing the value that grants no access
+     * @param parser creates the value from the content
      */
     public record Format<T>(String name, String what, int maxBytes, T nothing, Parser<T> parser) {
 
@@ -69,7 +73,11 @@ public final class AccessFile<T> implements WatchedResource {
         }
     }
 
-    /** Parses the content of a file. No message may contain any of the content. */
+    /**
+     * Parses the content of a file. No message may contain any of the content.
+     *
+     * @param <T> what the file grants
+     */
     @FunctionalInterface
     public interface Parser<T> {
 
@@ -96,6 +104,7 @@ public final class AccessFile<T> implements WatchedResource {
     /**
      * Reads a file for the first time.
      *
+     * @param nanoTime the clock for the time between two reads, usually {@code System::nanoTime}
      * @throws UnusableFileException if it cannot be read, or has no good entry
      */
     public static <T> AccessFile<T> read(Format<T> format, Path file, LongSupplier nanoTime) {
