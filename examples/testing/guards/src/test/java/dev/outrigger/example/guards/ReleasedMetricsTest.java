@@ -50,6 +50,7 @@ final class ReleasedMetricsTest {
     static void scrape(@TempDir Path directory) throws Exception {
         SERVED.addAll(MetricFacts.of(scrapeNode(directory)));
         SERVED.addAll(MetricFacts.of(scrapeWithTls(directory.resolve("server.p12"))));
+        SERVED.addAll(MetricFacts.of(scrapeInPause()));
     }
 
     @Test
@@ -145,6 +146,21 @@ final class ReleasedMetricsTest {
             await("the first test of the probe")
                     .until(() -> get(root.resolve("/health/cluster"), context).contains("\"online\""));
             return get(root.resolve("/metrics"), context);
+        }
+    }
+
+    /** Scrapes a sidecar that has ceased to call its host. The source was never read, so its values are missing. */
+    private static String scrapeInPause() {
+        try (OpsSidecar sidecar = OpsSidecar.builder("node")
+                .listen("127.0.0.1", 0)
+                .drainDelay(Duration.ZERO)
+                .storage(List::of)
+                .start()) {
+            sidecar.drainAndWait();
+            String scrape =
+                    new AdminClient(sidecar.address().getPort()).get("/metrics").body();
+            assertThat(scrape).contains("\noutrigger_source_age_seconds{source=\"storage\"} +Inf\n");
+            return scrape;
         }
     }
 
