@@ -16,16 +16,14 @@ import org.apache.kafka.streams.KafkaStreams.State;
  */
 final class TaskShards {
 
-    private static final String WAITING = "waiting for the first assignment";
-
     private final KafkaStreams streams;
     private final Restorations restorations = new Restorations();
-    private final ReadinessGate joined = ReadinessGate.closed("joined", WAITING);
+    private final ReadinessGate joined = ReadinessGate.closed("joined", "waiting for the first assignment");
 
     /** Guarded by this object, like the next field. */
     private boolean hasRun;
 
-    private boolean wasRestoring;
+    private List<NamedShard> lastRestoring = List.of();
 
     private TaskShards(KafkaStreams streams) {
         this.streams = streams;
@@ -38,7 +36,7 @@ final class TaskShards {
         return shards;
     }
 
-    /** Returns the gate that is closed while a starting instance has no shards, and would otherwise count as idle. */
+    /** Returns the gate that is closed until a starting instance lists shards or is known to be idle. */
     ReadinessGate joined() {
         return joined;
     }
@@ -49,14 +47,18 @@ final class TaskShards {
             joined.open();
             return Stream.concat(tasks(), restorations.shards()).toList();
         }
-        List<NamedShard> restoring = restorations.shards().toList();
-        if (restoring.isEmpty()) {
-            joined.close(WAITING);
-        } else if (wasRestoring) { // The probes see an open gate at once, but this list only after the call.
-            joined.open();
+        if (!lastRestoring.isEmpty()) {
+            joined
+                    .open(); // One call late, because the probes see an open gate at once, but a list only after its
+                             // call.
         }
-        wasRestoring = !restoring.isEmpty();
-        return restoring;
+        List<NamedShard> restoring = restorations.shards().toList();
+        if (!restoring
+                .isEmpty()) { // A restored store stays listed until the next one begins, or the instance would look
+                              // idle.
+            lastRestoring = restoring;
+        }
+        return lastRestoring;
     }
 
     private Stream<NamedShard> tasks() {
