@@ -76,7 +76,8 @@ public enum BuiltInProblem {
     ERROR(
             "error",
             "A check threw an exception or returned null.",
-            "`message` and `details.stack` in `/health/checks/NAME`. The `outrigger.health` log has the stack trace too.",
+            "`message` and `details.stack` in `/health/checks/NAME`, as a local or authenticated client."
+                    + " The `outrigger.health` log has the stack trace too.",
             "The check could not finish. If its error is about a server or a file, make sure that the node can reach it. Otherwise, report the error to the developers of the host, with the stack trace from details.stack at /health."),
 
     TIMEOUT(

@@ -83,8 +83,9 @@ class DescribedInputsTest {
             "header", HEADER,
             "field", method("JsonObject", "string|optional[A-Z]\\w+|longValues?|objects?"));
 
-    /** OpenAPI describes these headers by media types and security schemes. */
-    private static final String NO_PARAMETERS = "header (Accept.*|Content-Type|Authorization)";
+    /** OpenAPI describes these headers by media types and security schemes, or proxies add them to any request. */
+    private static final String NO_PARAMETERS =
+            "header (Accept.*|Content-Type|Authorization)|header (X-Forwarded-For|X-Real-IP|Forwarded)";
 
     @Test
     void theDocumentHasEachParameterAndFieldThatARouteReads(@TempDir Path directory) throws Exception {
