@@ -5,7 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.cluster.ClusterState;
 import dev.outrigger.cluster.ConnectivityProbe;
+import dev.outrigger.cluster.Member;
+import dev.outrigger.cluster.MemberStatus;
 import dev.outrigger.example.kv.Node;
 import dev.outrigger.example.kv.Options;
 import dev.outrigger.example.kv.RunningNode;
@@ -51,6 +54,7 @@ final class ReleasedMetricsTest {
         SERVED.addAll(MetricFacts.of(scrapeNode(directory)));
         SERVED.addAll(MetricFacts.of(scrapeWithTls(directory.resolve("server.p12"))));
         SERVED.addAll(MetricFacts.of(scrapeInPause()));
+        SERVED.addAll(MetricFacts.of(scrapeMember()));
     }
 
     @Test
@@ -161,6 +165,22 @@ final class ReleasedMetricsTest {
                     new AdminClient(sidecar.address().getPort()).get("/metrics").body();
             assertThat(scrape).contains("\noutrigger_source_age_seconds{source=\"storage\"} +Inf\n");
             return scrape;
+        }
+    }
+
+    /** Scrapes a member that expects others, once it has looked for the shards of its cluster. */
+    private static String scrapeMember() {
+        try (OpsSidecar sidecar = OpsSidecar.builder("node")
+                .listen("127.0.0.1", 0)
+                .drainDelay(Duration.ZERO)
+                .singleNode(false)
+                .cluster(() -> ClusterState.standalone(Member.of("node", 0, MemberStatus.UP)))
+                .start()) {
+            AdminClient admin = new AdminClient(sidecar.address().getPort());
+            return await("the search for missing shards")
+                    .until(
+                            () -> admin.get("/metrics").body(),
+                            scrape -> scrape.contains("\noutrigger_cluster_missing_shards 0\n"));
         }
     }
 
