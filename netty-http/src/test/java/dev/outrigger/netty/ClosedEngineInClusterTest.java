@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,7 @@ final class ClosedEngineInClusterTest {
     private final FakeCluster cluster = new FakeCluster();
     private final JobPauses pauses = new JobPauses();
     private final AtomicLong skippedNanos = new AtomicLong();
+    private final AtomicInteger failsForLeave = new AtomicInteger();
     private volatile int remoteInSync = 2;
 
     @Test
@@ -97,6 +99,20 @@ final class ClosedEngineInClusterTest {
 
             closed.end();
             await().until(() -> cluster.calls.equals(List.of("leave")));
+        }
+    }
+
+    @Test
+    void aLeaveThatHasWaitedAsksAgainIfTheProviderDoesNotAnswerAtOnce() {
+        try (OpsSidecar sidecar = start(member())) {
+            HostCalls.Pause closed = closeEngine();
+            awaitWaitingLeave(sidecar, "");
+            failsForLeave.set(1);
+
+            closed.end();
+
+            await().until(() -> cluster.calls.equals(List.of("leave")));
+            assertThat(failsForLeave).hasValue(0);
         }
     }
 
@@ -182,12 +198,19 @@ final class ClosedEngineInClusterTest {
                 .listen("127.0.0.1", 0)
                 .drainDelay(Duration.ZERO)
                 .clocks(() -> System.nanoTime() + skippedNanos.get(), InstantSource.system())
-                .shards(ShardProvider.named(
-                        () -> List.of(NamedShard.of("orders").replicas(remoteInSync, 1))))
+                .shards(ShardProvider.named(this::shards))
                 .routes(sidecar -> {
                     LibraryContext.watchIn(sidecar, pauses);
                     return List.of();
                 });
+    }
+
+    private List<NamedShard> shards() {
+        if (failsForLeave.get() > 0 && !Thread.currentThread().getName().contains("check")) {
+            failsForLeave.decrementAndGet();
+            throw new IllegalStateException("recovering");
+        }
+        return List.of(NamedShard.of("orders").replicas(remoteInSync, 1));
     }
 
     private OpsSidecarBuilder member() {

@@ -84,6 +84,14 @@ final class LostShardsTest {
     }
 
     @Test
+    void aMemberWhoseRemovalHasBegunKeepsTheLastCopyInSync() {
+        try (OpsSidecar sidecar = start(NamedShard.of("carts").replicas(0, 1))) {
+            cluster.self(MemberStatus.LEAVING);
+            assertThat(leave(sidecar, "")).contains("offline", "409");
+        }
+    }
+
+    @Test
     void aHostThatHandsShardsOverMayLeave() {
         cluster.handOver();
         try (OpsSidecar sidecar = start(ONLY_COPY)) {

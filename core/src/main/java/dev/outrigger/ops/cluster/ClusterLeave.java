@@ -9,6 +9,7 @@ import dev.outrigger.ops.AuditLog;
 import dev.outrigger.ops.EventLoopScheduler;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,11 @@ public final class ClusterLeave {
 
     private static final Log LOG = Log.of("outrigger.cluster");
     private static final String OPERATION = "cluster.leave";
+
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+    /** A leave must fail in the end, since only then can an operator force it. */
+    private static final int MAX_CHECKS = 60;
 
     private final ClusterProvider provider;
     private final HostCalls calls;
@@ -56,7 +62,7 @@ public final class ClusterLeave {
         FAILED
     }
 
-    /** Throws if the node may not leave. */
+    /** Throws if the node may not leave, and an {@link ExecutionException} if the providers have not answered. */
     @FunctionalInterface
     interface Condition {
 
@@ -142,11 +148,10 @@ public final class ClusterLeave {
     private void run(Condition stillSafe) {
         try {
             while (!tryLeave()) {
-                if (!awaitEngine()) {
+                if (!awaitSafety(stillSafe)) {
                     audit.log(OPERATION, "canceled", "the sidecar was closed before the engine was open again");
                     return;
                 }
-                stillSafe.require();
             }
             finish(State.LEFT);
             audit.log(OPERATION, "done", "this node has left the cluster");
@@ -165,11 +170,27 @@ public final class ClusterLeave {
         }
     }
 
-    /** Returns false if the leave was canceled. */
-    private boolean awaitEngine() {
+    /** Waits for the engine, and checks the risks again. Returns false if the leave was canceled. */
+    private boolean awaitSafety(Condition stillSafe) throws Exception {
         LOG.info("This node leaves the cluster once its engine is open again.");
+        for (int attempt = 1; awaitEngine(attempt == 1 ? Duration.ZERO : RETRY_DELAY); attempt++) {
+            try {
+                stillSafe.require();
+                return true;
+            } catch (ExecutionException unanswered) { // The next job may have closed the engine, or it still recovers.
+                if (attempt == MAX_CHECKS) {
+                    throw unanswered;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Returns false if the leave was canceled. */
+    private boolean awaitEngine(Duration delay) {
         try {
             if (setWaiting(true)) {
+                Thread.sleep(delay.toMillis());
                 calls.awaitOpen();
             }
             return setWaiting(false);

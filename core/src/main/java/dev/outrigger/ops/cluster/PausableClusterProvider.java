@@ -19,7 +19,6 @@ import java.util.function.LongSupplier;
 public final class PausableClusterProvider implements ClusterProvider {
 
     private final ClusterProvider host;
-    private final boolean handsOverShards;
     private final LongSupplier nanoTime;
     private volatile HostCalls calls = HostCalls.NEVER_PAUSED;
     private volatile LastAnswer<ClusterState> state;
@@ -27,7 +26,6 @@ public final class PausableClusterProvider implements ClusterProvider {
     /** @param nanoTime monotonic, in nanoseconds */
     public PausableClusterProvider(ClusterProvider host, LongSupplier nanoTime) {
         this.host = host;
-        this.handsOverShards = host.handsOverShards();
         this.nanoTime = nanoTime;
         this.state = new LastAnswer<>(calls, nanoTime, host::state);
     }
@@ -77,8 +75,8 @@ public final class PausableClusterProvider implements ClusterProvider {
     }
 
     @Override
-    public boolean handsOverShards() {
-        return handsOverShards;
+    public boolean handsOverShards() throws Exception {
+        return calls.callDespiteStop(host::handsOverShards);
     }
 
     @Override
