@@ -52,9 +52,10 @@ public final class LocalShardObserver implements ShardObserver {
     /** Returns the shards; empty if they are not known, named or too many, or if the report no longer counts their states. */
     public Optional<ShardSummary> latest(HealthReport report) {
         Polled visit = latest;
-        return visit == null || report.shards().expired() || report.outageBy().isPresent()
-                ? Optional.empty()
-                : visit.shards();
+        boolean counts = report.shards().counts().isPresent()
+                && !report.shards().expired()
+                && report.outageBy().isEmpty();
+        return visit != null && counts ? visit.shards() : Optional.empty();
     }
 
     /** Returns how many shards this node led at the last visit. */

@@ -523,7 +523,12 @@ public final class HealthMonitor implements AutoCloseable {
         for (GateReport gate : gateReports) {
             allHaveBeenOpen &= gate.hasBeenOpen();
         }
-        started = started || (startCalled && allHaveBeenOpen);
+        if (!started && startCalled && allHaveBeenOpen) {
+            started = true;
+            if (shardPoller != null) {
+                shardPoller.nodeStarted();
+            }
+        }
         List<CheckReport> checkReports = new ArrayList<>();
         for (ScheduledCheck check : checks) {
             checkReports.add(check.report(elapsed));

@@ -60,6 +60,7 @@ final class ShardPoller implements CallSchedule {
 
     private HostCalls hostCalls = HostCalls.NEVER_PAUSED;
     private boolean paused;
+    private boolean inOutage;
     private @Nullable TimedCall<ShardPollResult> call;
     private boolean overdue;
     private long timeout = TIMEOUT;
@@ -67,6 +68,10 @@ final class ShardPoller implements CallSchedule {
     private long failAt;
     private long startedElapsedAt;
     private long calls;
+
+    /** How many calls had begun when the node's gates first opened. */
+    private long callsBeforeStart;
+
     private boolean due = true;
     private @Nullable ShardPollResult latest;
     private long latestActiveNanos;
@@ -110,7 +115,29 @@ final class ShardPoller implements CallSchedule {
     /** Applies the present pause, as {@link ScheduledCheck#follow} does. */
     void follow(Optional<CallPause> present, long pausedNanos) {
         paused = present.isPresent();
+        boolean wasInOutage = inOutage;
+        inOutage = present.isPresent() && present.get().isOutage();
+        if (wasInOutage && !inOutage) { // The engine has started again, perhaps with other data.
+            forgetStates();
+        }
         excusedNanos += pausedNanos;
+    }
+
+    /**
+     * Notes that the gates of the node have opened. An earlier list without shards only says that the engine did not know them yet, and must not
+     * make the node ready.
+     */
+    void nodeStarted() {
+        callsBeforeStart = calls;
+        if (latest != null && latest.counts().active() == 0) {
+            forgetStates();
+        }
+    }
+
+    private void forgetStates() {
+        latest = null;
+        expired = false;
+        makeDue();
     }
 
     /** Processes all events up to the given active time. Returns whether the report of the shards has changed. */
@@ -284,6 +311,9 @@ final class ShardPoller implements CallSchedule {
             boolean inTime = duration <= MAX_AGE;
             latestActiveNanos = inTime ? result.activeNanos() : call.startActiveNanos();
             fault = inTime ? null : fault;
+            if (calls <= callsBeforeStart && latest.counts().active() == 0) {
+                forgetStates();
+            }
         } else {
             changed = true;
             fail(new ShardPollFailure(ShardPollFailure.Kind.FAILED, result.failure(), result.redactedFailure()));

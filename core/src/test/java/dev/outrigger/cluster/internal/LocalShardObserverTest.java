@@ -22,9 +22,10 @@ class LocalShardObserverTest {
 
     @Test
     void aMemberWithoutAProviderAlwaysHasNoShards() {
-        LocalShardObserver none = LocalShardObserver.of(new ManualMonitor(HealthMonitor.builder()).healthMonitor);
-        monitor.clock.advance(Duration.ofHours(1));
-        assertThat(none.latest(monitor.report()).orElseThrow().open()).isEqualTo(ShardIdSet.NONE);
+        ManualMonitor plain = new ManualMonitor(HealthMonitor.builder());
+        LocalShardObserver none = LocalShardObserver.of(plain.healthMonitor);
+        plain.countWakeUps(Duration.ofHours(1));
+        assertThat(none.latest(plain.report()).orElseThrow().open()).isEqualTo(ShardIdSet.NONE);
     }
 
     @Test

@@ -21,10 +21,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ShardPollerTest {
 
@@ -219,6 +221,50 @@ class ShardPollerTest {
         monitor.advance(Duration.ofMillis(2_200));
 
         assertThat(monitor.report().shards().isHung()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEmptyListFromBeforeTheGateOpenedMakesNoNodeReady(boolean callRunsAtThatTime) {
+        ReadinessGate engine = ReadinessGate.closed("engine", "starting");
+        shards.setStates();
+        ManualMonitor monitor =
+                new ManualMonitor(HealthMonitor.builder().gate(engine).shards(shards));
+        monitor.runDueChecks();
+        if (callRunsAtThatTime) {
+            monitor.advance(Duration.ofSeconds(1));
+            monitor.executor.runNext();
+        }
+
+        engine.open();
+        assertThat(monitor.report().reasons()).containsExactly("shards");
+        monitor.advance(Duration.ofSeconds(9));
+        assertThat(monitor.report().reasons()).containsExactly("shards");
+        assertThat(monitor.report().takesTraffic()).isFalse();
+
+        monitor.runDueChecks();
+        assertThat(monitor.report().isReady())
+                .as("a node that really has no shards")
+                .isTrue();
+    }
+
+    @Test
+    void theStatesFromBeforeAnOutageMakeNoNodeReady() {
+        ManualMonitor monitor = newMonitor();
+        monitor.runDueChecks();
+        HostCalls.Pause closed =
+                new HostCalls.Pause(HostCalls.Scope.ENGINE, Optional.of(new JobPauses.Job("restore", "7")));
+        monitor.healthMonitor.hostCalls().begin(closed);
+        monitor.advance(Duration.ofSeconds(30));
+        shards.failWith(new IllegalStateException("recovering"));
+
+        closed.end();
+        monitor.runDueChecks();
+        assertThat(monitor.report().reasons()).containsExactly("shards");
+
+        shards.recover();
+        monitor.advanceAndRun(Duration.ofSeconds(1));
+        assertThat(monitor.report().isReady()).isTrue();
     }
 
     @Test

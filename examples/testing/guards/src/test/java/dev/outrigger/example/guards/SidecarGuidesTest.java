@@ -206,11 +206,11 @@ final class SidecarGuidesTest {
             assertThat(get(node, "/cluster/restart-safety")).contains("\"recovered_percent\":0.0");
 
             Runnable open = () -> partitions.add(recovering);
-            page.call(Void.class, "GatedNode.startEngine", node, open);
+            page.call(Void.class, "GatedNode.startEngine", open);
 
             assertThat(get(node, "/ready")).startsWith("503").doesNotContain("gate:engine");
             assertThat(get(node, "/startup")).startsWith("200");
-            assertThat(get(node, "/metrics")).contains("\noutrigger_waits_for_recovery 1\n");
+            await().until(() -> get(node, "/metrics").contains("\noutrigger_waits_for_recovery 1\n"));
 
             partitions.set(0, page.create("Partition", "orders-0", null, 10L, 10L));
             node.runChecks();
