@@ -8,6 +8,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 final class EngineGuard<E extends AutoCloseable> {
     final ReadWriteLock lock = new ReentrantReadWriteLock();
     private E engine;
+    private boolean usable;
 
     interface Request<E, T> {
         T run(E engine) throws Exception;
@@ -16,7 +17,7 @@ final class EngineGuard<E extends AutoCloseable> {
     <T> T use(Request<E, T> request) throws Exception {
         lock.readLock().lock();
         try {
-            if (engine == null) {
+            if (!usable) {
                 throw new IllegalStateException("The engine is closed. Try again.");
             }
             return request.run(engine);
@@ -25,18 +26,28 @@ final class EngineGuard<E extends AutoCloseable> {
         }
     }
 
-    /** Closes the engine if it is open, and uses the one that {@code next} returns from now on. */
-    void replace(Callable<E> next) throws Exception {
+    void open(Callable<E> opener) throws Exception {
         lock.writeLock().lock();
         try {
-            E old = engine;
-            engine = null; // First, because close() can stop the engine and then throw.
-            if (old != null) {
-                synchronized (old) { // The recipe for RocksDB holds this lock during a checkpoint.
-                    old.close();
+            engine = null; // The old engine has stopped, even if its close() has thrown.
+            engine = opener.call();
+            usable = true;
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    /** If this throws, the engine may have stopped or not. So nobody may use it, and the next call closes it again. */
+    void close() throws Exception {
+        lock.writeLock().lock();
+        try {
+            usable = false;
+            if (engine != null) {
+                synchronized (engine) { // The recipe for RocksDB holds this lock during a checkpoint.
+                    engine.close();
                 }
+                engine = null;
             }
-            engine = next.call();
         } finally {
             lock.writeLock().unlock();
         }

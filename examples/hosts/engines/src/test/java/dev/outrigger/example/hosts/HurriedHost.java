@@ -67,10 +67,10 @@ abstract class HurriedHost<E extends AutoCloseable> {
     abstract long size() throws Exception;
 
     private void start(Path home) throws Exception {
-        DirectoryTables tables = recipe(DirectoryTables.oneTable(
-                        data, table -> guard.replace(() -> null), table -> guard.replace(this::open)))
+        DirectoryTables tables = recipe(
+                        DirectoryTables.oneTable(data, table -> guard.close(), table -> guard.open(this::open)))
                 .open();
-        guard.replace(this::open);
+        guard.open(this::open);
         Backups backups = Backups.builder("node-1", "hurried", "1.0", tables, tables, home.resolve("ops"))
                 .root("file://" + Files.createDirectories(home.resolve("backups")))
                 .open();
@@ -91,7 +91,7 @@ abstract class HurriedHost<E extends AutoCloseable> {
                         })))
                 .install(backups)
                 .whenDrained(() -> {
-                    guard.replace(() -> null);
+                    guard.close();
                     LockSupport.parkNanos(INTERVAL.multipliedBy(4).toNanos()); // The host has more to close.
                     System.out.println("stopped in order");
                 })

@@ -1,5 +1,7 @@
 package dev.outrigger.example.hosts;
 
+import static dev.outrigger.health.CheckOptions.liveness;
+import static dev.outrigger.health.HealthResult.healthy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -26,17 +28,14 @@ class ThrowingCloseTest {
 
     private final EngineGuard<Database> guard = new EngineGuard<>();
     private volatile boolean catchesShutdown = true;
+    private volatile boolean refusesToClose;
 
     @TempDir
     Path home;
 
     @Test
     void theJobFailsAndDerbyRunsAgainWithItsData() throws Exception {
-        try (DirectoryTables tables = DirectoryTables.oneTable(
-                                home.resolve("data"),
-                                table -> guard.replace(() -> null),
-                                table -> guard.replace(Database::new))
-                        .open();
+        try (DirectoryTables tables = tables();
                 OpsSidecar sidecar = start(tables)) {
             int port = sidecar.address().getPort();
             execute("CREATE TABLE entries (id INT)");
@@ -54,18 +53,45 @@ class ThrowingCloseTest {
             await().until(() -> Http.status(port, "/ready") == 200);
         } finally {
             catchesShutdown = true;
-            guard.replace(() -> null);
+            guard.close();
         }
     }
 
+    @Test
+    void anEngineThatRefusesToCloseTakesTheNodeOutOfTrafficUntilTheNextJobClosesIt() throws Exception {
+        try (DirectoryTables tables = tables();
+                OpsSidecar sidecar = start(tables)) {
+            int port = sidecar.address().getPort();
+            execute("CREATE TABLE entries (id INT)");
+            refusesToClose = true;
+
+            assertThat(run(port, "/backup?wait=0", "{\"backup_id\":\"bad\"}")).contains("\"state\":\"failed\"");
+            await().until(() -> Http.status(port, "/ready") == 503 && Http.status(port, "/livez") == 503);
+            refusesToClose = false;
+
+            assertThat(run(port, "/backup?wait=0", "{\"backup_id\":\"good\"}")).contains("\"status\":\"completed\"");
+            assertThat(count()).isZero();
+        } finally {
+            refusesToClose = false;
+            guard.close();
+        }
+    }
+
+    private DirectoryTables tables() throws Exception {
+        return DirectoryTables.oneTable(
+                        home.resolve("data"), table -> guard.close(), table -> guard.open(Database::new))
+                .open();
+    }
+
     private OpsSidecar start(DirectoryTables tables) throws Exception {
-        guard.replace(Database::new);
+        guard.open(Database::new);
         Backups backups = Backups.builder("node-1", "derby", "1.0", tables, tables, home.resolve("ops"))
                 .root("file://" + Files.createDirectories(home.resolve("backups")))
                 .open();
         OpsSidecar sidecar = OpsSidecar.builder("node-1")
                 .listen("127.0.0.1", 0)
                 .drainDelay(Duration.ZERO)
+                .check("engine", liveness().fall(1), () -> guard.use(engine -> healthy()))
                 .install(backups)
                 .start();
         await().until(() -> Http.status(sidecar.address().getPort(), "/ready") == 200);
@@ -111,6 +137,9 @@ class ThrowingCloseTest {
 
         @Override
         public void close() throws SQLException {
+            if (refusesToClose) {
+                throw new SQLException("busy");
+            }
             try {
                 DriverManager.getConnection(url + ";shutdown=true").close();
             } catch (SQLException e) {
