@@ -22,14 +22,15 @@ import java.util.Set;
  * The record of a liveness failure in the {@link RunFile}. Immutable.
  *
  * <pre>
- *   {"at":"…","report":{…},"redacted":{"check:db":"java.sql.SQLException (…)"}}
+ *   {"version":2,"at":"…","report":{…},"redacted":{"check:db":"java.sql.SQLException (…)"}}
  * </pre>
  *
  * <p>{@code report} is the response of {@code /ready}. {@code redacted} has the message to show for each check or
- * reason whose own has the text of an exception. If a record lacks it, any of these messages may have such a text.
+ * reason whose own has the text of an exception. Version 1 has neither that nor a number, and any of its messages may have such a text.
  */
 final class LivenessFailure {
 
+    private static final int VERSION = 2;
     private static final String UNKNOWN_TEXT = "This may be an exception (" + ExceptionText.ELSEWHERE + ")";
     private static final String SHARDS = BuiltInProblem.SHARDS.label();
 
@@ -42,7 +43,8 @@ final class LivenessFailure {
     }
 
     static byte[] encode(HealthReport report, HealthJson json, Instant now) {
-        return JsonWriter.object(failure -> failure.field("at", now)
+        return JsonWriter.object(failure -> failure.field("version", VERSION)
+                .field("at", now)
                 .encodedField("report", json.ready(report, DetailLevel.FULL, List.of()))
                 .object("redacted", messages -> writeRedactedMessages(messages, report)));
     }
@@ -105,7 +107,7 @@ final class LivenessFailure {
     }
 
     private Optional<String> redactedMessage(String reason) {
-        if (stored.has("redacted")) {
+        if (stored.optionalLong("version").orElse(1) == VERSION) {
             return stored.object("redacted").optionalString(reason);
         }
         return reason.startsWith(CheckReport.REASON_PREFIX) || reason.equals(SHARDS)

@@ -70,14 +70,14 @@ class RunFileTest {
             file.end(LATER.plusSeconds(1));
         }
         assertThat(previous().orElseThrow().lastLivenessFailure().orElseThrow())
-                .startsWith("{\"at\":\"" + LATER + "\",\"report\":{\"ok\":false")
+                .startsWith("{\"version\":2,\"at\":\"" + LATER + "\",\"report\":{\"ok\":false")
                 .contains("disk is read-only")
                 .doesNotContain("old");
         assertThat(previous().orElseThrow().lastLivenessFailure()).isEmpty();
     }
 
     @Test
-    void aRecordThatDoesNotSayWhichMessagesAreExceptionsShowsThemOnlyInFull() throws IOException {
+    void aRecordOfVersion1ShowsItsMessagesOnlyInFull() throws IOException {
         String failure = """
                 {"at":"2026-03-01T03:00:00.000Z","report":{"ok":false,"checks":{\
                 "db":{"message":"password=x","duration_ms":0.4,"details":{"stack":["E: password=x"]},"code":"error"},\
@@ -92,6 +92,23 @@ class RunFileTest {
         assertThat(shown(run, DetailLevel.REDACTED))
                 .contains(
                         failure.replace("{\"stack\":[\"E: password=x\"]}", "{}").replace("password=x", note));
+    }
+
+    @Test
+    void aRecordOfVersion2HidesOnlyTheMessagesOfExceptions() throws IOException {
+        String failure = """
+                {"version":2,"at":"2026-03-01T03:00:00.000Z","report":{"ok":false,"checks":{\
+                "db":{"message":"password=x","details":{"stack":["E: password=x"]},"code":"error"},\
+                "disk":{"message":"the disk is full","details":{},"code":null}},\
+                "problems":[{"reason":"check:db","message":"password=x"}]},"redacted":{"check:db":"java.sql.SQLException"}}""";
+        Files.writeString(
+                directory.resolve(RunFile.NAME), "{\"ended\":\"killed\",\"at\":\"" + LATER + "\"}\n" + failure);
+        PreviousRun run = previous().orElseThrow();
+
+        assertThat(shown(run, DetailLevel.FULL)).contains("password=x", "the disk is full");
+        assertThat(shown(run, DetailLevel.REDACTED))
+                .contains("java.sql.SQLException", "the disk is full")
+                .doesNotContain("password");
     }
 
     private static String shown(PreviousRun run, DetailLevel detailLevel) {
