@@ -4,6 +4,7 @@ import dev.outrigger.file.internal.Digests;
 import dev.outrigger.file.internal.WatchedFiles;
 import dev.outrigger.file.internal.WatchedFiles.NamedFileException;
 import dev.outrigger.log.Log;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,8 +21,8 @@ import java.util.function.LongSupplier;
  * stops working, also if the file is now empty, missing or malformed.
  *
  * <p>A change counts once two reads, 5 s apart, find the same content or no file. A file that is being written thus
- * neither locks anybody out, nor turns half a line into a token. Any other error of reading says nothing about the content, and
- * keeps the value.
+ * neither locks anybody out, nor turns half a line into a token. Any other error of reading says nothing about the
+ * content, and keeps the value. A pipe is read only once.
  *
  * <p>The sidecar refreshes and checks the files that an authenticator returns from {@code Authenticator.watched()}.
  *
@@ -44,6 +45,10 @@ public final class AccessFile<T> implements WatchedResource {
     private final Format<T> format;
     private final Path file;
     private final LongSupplier nanoTime;
+
+    /** A pipe is empty when it is read again, although nothing has been revoked. */
+    private final boolean isRegularFile;
+
     private final AtomicLong failures = new AtomicLong();
 
     private volatile Grant<T> grant;
@@ -96,6 +101,7 @@ public final class AccessFile<T> implements WatchedResource {
         this.format = format;
         this.file = file;
         this.nanoTime = nanoTime;
+        this.isRegularFile = Files.isRegularFile(file);
         this.grant = grant;
         this.grantDigest = digest;
         this.lastDigest = digest;
@@ -146,6 +152,9 @@ public final class AccessFile<T> implements WatchedResource {
 
     @Override
     public synchronized void refresh() {
+        if (!isRegularFile) {
+            return;
+        }
         byte[] content;
         try {
             content = WatchedFiles.read(format.what, file, format.maxBytes);

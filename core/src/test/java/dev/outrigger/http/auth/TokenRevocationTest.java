@@ -3,6 +3,7 @@ package dev.outrigger.http.auth;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.file.AccessFile;
 import dev.outrigger.file.UnusableFileException;
@@ -18,6 +19,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -81,6 +84,22 @@ final class TokenRevocationTest {
         assertThat(permission("")).isEmpty();
         assertThat(watched().problem().orElseThrow()).contains(file().toString(), "admits nobody");
         assertThat(watched().failures()).isEqualTo(1);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theTokensOfAPipeStay() throws Exception {
+        Process writer = new ProcessBuilder(
+                        "sh", "-c", "mkfifo \"$0\" && echo 'operator write old' > \"$0\"", file().toString())
+                .start();
+        await().until(() -> Files.exists(file()));
+        auth = BearerAuth.fromFile(file(), nanos::get);
+        assertThat(writer.waitFor()).isZero();
+        Files.delete(file());
+
+        readTwice();
+
+        assertThat(permission("old")).isPresent();
     }
 
     @Test

@@ -56,7 +56,7 @@ class SidecarConfiguration {
             String name = indicator.getName();
             ops.check(checkName(name, taken), readiness().nonCritical(), () -> {
                 HealthComponent found = health.healthForPath(name); // null for a composite without parts
-                return found == null || found.getStatus().equals(UP) ? healthy() : unhealthy(reason(found));
+                return found == null || found.getStatus().equals(UP) ? healthy() : failure(found);
             });
         }
         return ops;
@@ -71,6 +71,20 @@ class SidecarConfiguration {
             unique = name + "-" + number;
         }
         return unique;
+    }
+
+    /** An indicator's error quotes an exception, and perhaps a password. Of a check that throws, remote clients without a token see only the class. */
+    private static HealthResult failure(HealthComponent health) {
+        if (hasError(health)) {
+            throw new IllegalStateException(reason(health));
+        }
+        return unhealthy(reason(health));
+    }
+
+    private static boolean hasError(HealthComponent health) {
+        return health instanceof CompositeHealth composite
+                ? composite.getComponents().values().stream().anyMatch(SidecarConfiguration::hasError)
+                : health instanceof Health one && one.getDetails().containsKey("error");
     }
 
     /** Returns the status with the indicator's error, or with its parts that are not up. */

@@ -97,6 +97,9 @@ final class SpringBootServiceTest {
                 String answer = get(sidecar, "/health/checks/" + check);
                 assertTrue(answer.contains(text), check + ": " + answer);
             }));
+            String remote = Http.get(sidecar.address().getPort(), "/health", "X-Forwarded-For", "192.0.2.7")
+                    .body();
+            assertTrue(remote.contains("IllegalStateException") && !remote.contains("is full"), remote);
             await().until(() -> get(sidecar, "/health/checks/none").contains("\"healthy\""));
             await().until(sidecar::isReady);
             sidecar.close(Duration.ZERO);
