@@ -62,7 +62,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs random jobs on a whole node, whose actions hang and throw while other members fail and time jumps. The host asks its engine in all that
- * it gives to the sidecar, without a guard. Each value of the grace gets one seed, and {@code -Dpause.seeds=200} runs more.
+ * it gives to the sidecar, without a guard. The first seeds give each value of the grace an engine that closes and a liveness check, two more
+ * have another host, and {@code -Dpause.seeds=200} runs more.
  */
 @Tag("slow")
 @EnabledOnOs(OS.LINUX)
@@ -111,6 +112,7 @@ final class ClosedEnginePropertyTest {
     private Layout layout;
     private boolean hasLivenessCheck;
     private boolean isLeaving;
+    private boolean hasHung;
     private Optional<Step> running = Optional.empty();
     private SteppedEngine engine;
     private DirectoryTables tables;
@@ -121,7 +123,7 @@ final class ClosedEnginePropertyTest {
     private record Grace(String setting, Duration actionLimit) {}
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("pause.seeds", GRACES.size()));
+        return IntStream.range(0, Integer.getInteger("pause.seeds", GRACES.size() + 2));
     }
 
     @AfterEach
@@ -137,8 +139,8 @@ final class ClosedEnginePropertyTest {
     void aClosedEngineIsNeverCalledNorReadyNorSafeToRestart(int seed) throws Exception {
         random = new SplittableRandom(seed);
         grace = GRACES.get(seed % GRACES.size());
-        layout = seed % 5 == 4 ? Layout.TWO_TABLES : seed % 2 == 0 ? Layout.ONE_DIRECTORY : Layout.ONE_OF_ITS_TABLES;
-        hasLivenessCheck = seed % 4 != 3;
+        layout = seed % 9 == 7 ? Layout.TWO_TABLES : seed % 2 == 0 ? Layout.ONE_DIRECTORY : Layout.ONE_OF_ITS_TABLES;
+        hasLivenessCheck = seed % 9 != 8;
         start();
         try {
             runJob("/api/v1/backup?wait=0", "{\"backup_id\":\"b0\"}", 0, false);
@@ -146,6 +148,7 @@ final class ClosedEnginePropertyTest {
                 assertServes();
                 runRandomJob(job);
             }
+            assertThat(hasHung).isEqualTo(layout != Layout.TWO_TABLES);
             until("the leave", () -> hasLeft == isLeaving);
             sidecar.close();
             assertThat(engine.violations).isEmpty();
@@ -177,8 +180,13 @@ final class ClosedEnginePropertyTest {
         for (awaitStep(job); running.isPresent(); awaitStep(job)) {
             Step step = running.get();
             history.add(step.kind().name());
+            if (!hasHung) { // Whatever the seed is, the first action of a closed engine outlasts its limit.
+                hasHung = engine.isClosed() && step.kind() != Kind.COPY;
+                passTime(grace.actionLimit());
+                assertRules(step);
+            }
             for (int jumps = random.nextInt(3); jumps > 0; jumps--) {
-                passTime();
+                passTime(randomJump());
                 assertRules(step);
             }
             if (mayLeave && !isLeaving && engine.isClosed() && random.nextBoolean()) {
@@ -212,10 +220,13 @@ final class ClosedEnginePropertyTest {
         };
     }
 
-    private void passTime() throws InterruptedException {
+    private Duration randomJump() {
         Duration limit = grace.actionLimit();
         List<Duration> jumps = List.of(ofSeconds(1), BRIEF, ofSeconds(20), limit.minusMinutes(2), limit);
-        Duration jump = jumps.get(random.nextInt(jumps.size()));
+        return jumps.get(random.nextInt(jumps.size()));
+    }
+
+    private void passTime(Duration jump) throws InterruptedException {
         othersFail ^= random.nextInt(3) == 0;
         history.add(jump + (othersFail ? " alone" : ""));
         skipped.addAndGet(jump.toNanos());
