@@ -22,10 +22,10 @@ import java.util.Set;
  *         .listener(Listener.on("0.0.0.0", 8081).probesOnly())
  * }</pre>
  *
- * <p>The authentication of the sidecar applies to all addresses. A listener that other machines can reach, and that serves more
- * than probes, inherits the allowlist of the main address unless it has {@linkplain #allow its own}. If the main address requires
- * client certificates, such a listener must require a certificate or a token too. Otherwise {@link OpsSidecarBuilder#start()} throws
- * an {@link IllegalArgumentException}.
+ * <p>The authentication of the sidecar applies to all addresses. A listener that other machines can reach, and that
+ * serves more than probes, inherits the allowlist of the main address unless it has {@linkplain #allow its own}. If the
+ * main address requires client certificates, such a listener must require a certificate or a token too. Otherwise
+ * {@link OpsSidecarBuilder#start()} throws an {@link IllegalArgumentException}.
  *
  * <p>Immutable.
  */
@@ -54,7 +54,8 @@ public final class Listener {
      * plain HTTP.
      *
      * <p>If the sidecar has routes that write and no authentication, an address other than loopback needs
-     * {@link #probesOnly()}. Otherwise {@link OpsSidecarBuilder#start()} throws an {@link IllegalArgumentException}.
+     * {@link #probesOnly()}, or both client certificates and {@link OpsSidecarBuilder#insecureWrites()}. Otherwise
+     * {@link OpsSidecarBuilder#start()} throws an {@link IllegalArgumentException}.
      *
      * @param host an address or a name of this machine, or {@code 0.0.0.0} for all its addresses
      * @param port 1 to 65535, or 0 to let the system choose one, which {@link OpsSidecar#addresses()} then returns
@@ -104,8 +105,8 @@ public final class Listener {
     /**
      * Allows only clients from these addresses. Each call adds to the allowlist.
      *
-     * <p>Default: the allowlist of the main address. A listener on loopback or for {@linkplain #probesOnly() probes only} allows all
-     * clients.
+     * <p>Default: the allowlist of the main address. A listener on loopback or for {@linkplain #probesOnly() probes
+     * only} allows all clients.
      *
      * @param ranges addresses or ranges, written as for {@link OpsSidecarBuilder#allow}
      * @throws IllegalArgumentException if there is no range, if one is malformed, or if this is a Unix domain socket,

@@ -326,8 +326,8 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: only a {@linkplain dev.outrigger.http.Request#canSeeExceptions() local client} or one with a verified
      * certificate may write, and others get 403. {@link #start()} throws an {@link IllegalArgumentException} if the
-     * main address is not loopback. A further {@linkplain #listener listener} that serves these routes must be local
-     * even with this method.
+     * main address is not loopback. Even with this method, a further {@linkplain #listener listener} that serves these
+     * routes must be local or require client certificates.
      */
     public OpsSidecarBuilder insecureWrites() {
         config.access.insecureWrites = true;
@@ -832,7 +832,8 @@ public final class OpsSidecarBuilder implements Registrar {
     /**
      * Sets whether the sidecar pauses its calls of the host's checks, providers, metrics sources and status lines while
      * it has the engine closed. Their last results are served meanwhile. The library's own checks and metrics, a
-     * {@code JmxSource}, the host's routes, and {@code leave} and {@code down} of the cluster go on.
+     * {@code JmxSource} and the host's routes go on. The cluster's {@code leave} and {@code down} are not called while
+     * a job has closed the engine, but they are at a stop.
      *
      * <ul>
      *   <li>At a stop, the pause begins before the first {@linkplain #whenDrained shutdown hook}, or at the end of

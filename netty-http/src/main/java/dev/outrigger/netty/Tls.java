@@ -21,9 +21,9 @@ import java.util.function.LongSupplier;
  * if one is missing, unreadable or malformed. After that they are checked every 5 s, and read again if their content
  * has changed. A new certificate applies to new connections. If it cannot be used, the last valid one remains in use.
  *
- * <p>A change of the authorities counts once two reads in a row agree, and applies to open connections and resumed sessions
- * too. If their file is then missing or has no authority, nobody is trusted. The check {@code outrigger-access-files}
- * reports that, and any damaged certificate in the file.
+ * <p>A change of the authorities counts once two reads in a row agree, and applies to open connections and resumed
+ * sessions too. If their file is then missing or has no authority, nobody is trusted. The check
+ * {@code outrigger-access-files} reports that, and any damaged certificate in the file.
  *
  * <p>If authorities for clients are set, the server asks every client for a certificate, but does not require one.
  * Probes stay anonymous, and a certificate that is not trusted is ignored.

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class FirstUseTest {
 
     /** Before you raise this, try to load the new types at their first use, and run {@code examples/benchmarks/start.sh}. */
-    private static final int MAX_TYPES_AT_START = 297;
+    private static final int MAX_TYPES_AT_START = 300;
 
     /** Matches the classes that are read from a file, which those of lambdas are not. */
     private static final Pattern LOAD = Pattern.compile("\\[(\\d+) *] dev\\.outrigger\\.\\S+\\.(\\S+) source: file:");

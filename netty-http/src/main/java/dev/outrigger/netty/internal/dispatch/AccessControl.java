@@ -95,7 +95,8 @@ public final class AccessControl {
     /** Tells whether the token or the certificate that a request was admitted with has stopped working since. */
     public boolean isRevoked(RequestHead head) {
         RemotePeer peer = head.peer();
-        // Other authenticators are not asked twice, since their credentials may be good for one use.
+        // Without files or a certificate, the authenticator is not asked twice: its credentials may be good for one
+        // use.
         boolean revocable = hasFiles || peer.hasCertificate();
         return peer.lacksRequiredCertificate()
                 || (revocable
