@@ -68,11 +68,10 @@ public interface ClusterProvider {
 
     /**
      * Tells whether {@link #leave()} copies the shards that exist on this node only to other members, and fails if it cannot. If not, a
-     * node with the only copy of a shard that is not movable leaves only with {@code ?force=true}. Default: false.
-     *
-     * @throws Exception if that is not known now, so that the request to leave gets 503
+     * node with the only copy of a shard that is not movable leaves only with {@code ?force=true}. Called once, when the builder gets this
+     * provider. Default: false.
      */
-    default boolean handsOverShards() throws Exception {
+    default boolean handsOverShards() {
         return false;
     }
 

@@ -7,6 +7,7 @@ import dev.outrigger.log.Log;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,7 +48,7 @@ public final class AccessFile<T> implements WatchedResource {
     private final LongSupplier nanoTime;
 
     /** A pipe is empty when it is read again, although nothing has been revoked. */
-    private final boolean isRegularFile;
+    private final boolean isPipe;
 
     private final AtomicLong failures = new AtomicLong();
 
@@ -97,11 +98,12 @@ public final class AccessFile<T> implements WatchedResource {
 
     private record Grant<T>(T value, Optional<String> problem) {}
 
-    private AccessFile(Format<T> format, Path file, LongSupplier nanoTime, Grant<T> grant, byte[] digest) {
+    private AccessFile(
+            Format<T> format, Path file, boolean isPipe, LongSupplier nanoTime, Grant<T> grant, byte[] digest) {
         this.format = format;
         this.file = file;
         this.nanoTime = nanoTime;
-        this.isRegularFile = Files.isRegularFile(file);
+        this.isPipe = isPipe;
         this.grant = grant;
         this.grantDigest = digest;
         this.lastDigest = digest;
@@ -116,8 +118,10 @@ public final class AccessFile<T> implements WatchedResource {
     public static <T> AccessFile<T> read(Format<T> format, Path file, LongSupplier nanoTime) {
         try {
             byte[] content = WatchedFiles.read(format.what, file, format.maxBytes);
+            boolean isPipe =
+                    Files.readAttributes(file, BasicFileAttributes.class).isOther();
             AccessFile<T> read =
-                    new AccessFile<>(format, file, nanoTime, parse(format, file, content), digest(content));
+                    new AccessFile<>(format, file, isPipe, nanoTime, parse(format, file, content), digest(content));
             read.report(read.grant.problem);
             return read;
         } catch (Exception e) { // A parser may throw any exception for bad content.
@@ -152,7 +156,7 @@ public final class AccessFile<T> implements WatchedResource {
 
     @Override
     public synchronized void refresh() {
-        if (!isRegularFile) {
+        if (isPipe) {
             return;
         }
         byte[] content;

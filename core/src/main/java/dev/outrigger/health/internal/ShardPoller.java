@@ -72,6 +72,9 @@ final class ShardPoller implements CallSchedule {
     /** How many calls had begun when the node's gates first opened. */
     private long callsBeforeStart;
 
+    /** How many calls had begun when the last outage ended. */
+    private long callsBeforeReopening;
+
     private boolean due = true;
     private @Nullable ShardPollResult latest;
     private long latestActiveNanos;
@@ -118,6 +121,7 @@ final class ShardPoller implements CallSchedule {
         boolean wasInOutage = inOutage;
         inOutage = present.isPresent() && present.get().isOutage();
         if (wasInOutage && !inOutage) { // The engine has started again, perhaps with other data.
+            callsBeforeReopening = calls;
             forgetStates();
         }
         excusedNanos += pausedNanos;
@@ -305,13 +309,14 @@ final class ShardPoller implements CallSchedule {
         boolean changed = overdue || fault != null;
         long duration = result.activeNanos() - call.startActiveNanos();
         if (result.value().isPresent()) {
-            changed |= !unchanged;
+            changed |= !unchanged || latest == null;
             latest = result.value().get();
             excusedNanos = 0;
             boolean inTime = duration <= MAX_AGE;
             latestActiveNanos = inTime ? result.activeNanos() : call.startActiveNanos();
             fault = inTime ? null : fault;
-            if (calls <= callsBeforeStart && latest.counts().active() == 0) {
+            if (calls <= callsBeforeReopening
+                    || (calls <= callsBeforeStart && latest.counts().active() == 0)) {
                 forgetStates();
             }
         } else {

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how long a node that stops stays live. Its checks are no longer called then, and after the host's own {@code System.exit} only a
- * failing liveness probe gets a process killed whose shutdown hangs.
+ * Limits how long a node that stops stays live. Its checks are no longer called then, and if the host has begun the exit itself, only a
+ * failing liveness probe gets the hanging process killed.
  *
  * <p>Guarded by the lock of the monitor.
  */

@@ -256,18 +256,14 @@ public final class ClusterRoutes {
                     objection(closed.get(), closed.get().reasonsNotToLeave(false)));
         }
         return providerExecutor
-                .submit(() -> new Departure(state(), provider.handsOverShards()))
-                .thenCompose(departure -> decision.ask(() -> risks(departure.state()))
-                        .thenApply(verdict -> objection(verdict, reasonsNotToLeave(verdict, departure))));
+                .submit(this::state)
+                .thenCompose(state -> decision.ask(() -> risks(state))
+                        .thenApply(verdict -> objection(verdict, reasonsNotToLeave(verdict, state))));
     }
 
-    /** What the cluster provider says about a leave. */
-    private record Departure(ClusterState state, boolean handsOverShards) {}
-
-    private static List<BuiltInProblem> reasonsNotToLeave(RestartVerdict verdict, Departure departure) {
-        ClusterState state = departure.state();
+    private List<BuiltInProblem> reasonsNotToLeave(RestartVerdict verdict, ClusterState state) {
         boolean hasSuccessor = state.others().stream().anyMatch(member -> member.status() == MemberStatus.UP);
-        List<BuiltInProblem> reasons = verdict.reasonsNotToLeave(departure.handsOverShards() && hasSuccessor);
+        List<BuiltInProblem> reasons = verdict.reasonsNotToLeave(provider.handsOverShards() && hasSuccessor);
         // Once its removal has begun, only a loss of data can still be averted.
         if (state.selfStatus().isLeavingOrLeft()) {
             reasons.retainAll(List.of(

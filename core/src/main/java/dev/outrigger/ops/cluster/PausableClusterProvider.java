@@ -19,6 +19,7 @@ import java.util.function.LongSupplier;
 public final class PausableClusterProvider implements ClusterProvider {
 
     private final ClusterProvider host;
+    private final boolean handsOverShards;
     private final LongSupplier nanoTime;
     private volatile HostCalls calls = HostCalls.NEVER_PAUSED;
     private volatile LastAnswer<ClusterState> state;
@@ -26,6 +27,7 @@ public final class PausableClusterProvider implements ClusterProvider {
     /** @param nanoTime monotonic, in nanoseconds */
     public PausableClusterProvider(ClusterProvider host, LongSupplier nanoTime) {
         this.host = host;
+        this.handsOverShards = host.handsOverShards();
         this.nanoTime = nanoTime;
         this.state = new LastAnswer<>(calls, nanoTime, host::state);
     }
@@ -75,8 +77,8 @@ public final class PausableClusterProvider implements ClusterProvider {
     }
 
     @Override
-    public boolean handsOverShards() throws Exception {
-        return calls.callDespiteStop(host::handsOverShards);
+    public boolean handsOverShards() {
+        return handsOverShards;
     }
 
     @Override

@@ -268,6 +268,25 @@ class ShardPollerTest {
     }
 
     @Test
+    void aSlowCallThatSpansAnOutageDoesNotCountButTheNextOneDoes() {
+        ManualMonitor monitor = newMonitor();
+        monitor.advance(Duration.ofSeconds(9));
+        monitor.runDueChecks();
+        HostCalls.Pause closed =
+                new HostCalls.Pause(HostCalls.Scope.ENGINE, Optional.of(new JobPauses.Job("backup", "7")));
+        monitor.healthMonitor.hostCalls().begin(closed);
+        monitor.advance(Duration.ofSeconds(6));
+        closed.end();
+        monitor.advance(Duration.ofSeconds(3));
+
+        monitor.runDueChecks();
+        assertThat(monitor.report().reasons()).containsExactly("shards");
+
+        monitor.runDueChecks();
+        assertThat(monitor.report().isReady()).isTrue();
+    }
+
+    @Test
     void theStatesOfARecoveredProviderAreUsedAtOnce() {
         ManualMonitor monitor = newMonitor();
         monitor.runDueChecks();

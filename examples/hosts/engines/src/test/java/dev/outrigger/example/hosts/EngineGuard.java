@@ -7,8 +7,8 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 /** The recipe of the manual that keeps the host's own threads away from a closed engine. */
 final class EngineGuard<E extends AutoCloseable> {
     final ReadWriteLock lock = new ReentrantReadWriteLock();
+    volatile boolean closeHasFailed;
     private E engine;
-    private boolean usable;
 
     interface Request<E, T> {
         T run(E engine) throws Exception;
@@ -17,7 +17,7 @@ final class EngineGuard<E extends AutoCloseable> {
     <T> T use(Request<E, T> request) throws Exception {
         lock.readLock().lock();
         try {
-            if (!usable) {
+            if (engine == null || closeHasFailed) {
                 throw new IllegalStateException("The engine is closed. Try again.");
             }
             return request.run(engine);
@@ -29,9 +29,13 @@ final class EngineGuard<E extends AutoCloseable> {
     void open(Callable<E> opener) throws Exception {
         lock.writeLock().lock();
         try {
-            engine = null; // The old engine has stopped, even if its close() has thrown.
-            engine = opener.call();
-            usable = true;
+            if (closeHasFailed) { // The open action is called only if that engine has stopped all the same.
+                engine = null;
+                closeHasFailed = false;
+            }
+            if (engine == null) {
+                engine = opener.call();
+            }
         } finally {
             lock.writeLock().unlock();
         }
@@ -41,13 +45,16 @@ final class EngineGuard<E extends AutoCloseable> {
     void close() throws Exception {
         lock.writeLock().lock();
         try {
-            usable = false;
             if (engine != null) {
                 synchronized (engine) { // The recipe for RocksDB holds this lock during a checkpoint.
                     engine.close();
                 }
-                engine = null;
             }
+            engine = null;
+            closeHasFailed = false;
+        } catch (Exception | Error e) {
+            closeHasFailed = true;
+            throw e;
         } finally {
             lock.writeLock().unlock();
         }

@@ -2,6 +2,7 @@ package dev.outrigger.example.hosts;
 
 import static dev.outrigger.health.CheckOptions.liveness;
 import static dev.outrigger.health.HealthResult.healthy;
+import static dev.outrigger.health.HealthResult.unhealthy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -91,7 +92,10 @@ class ThrowingCloseTest {
         OpsSidecar sidecar = OpsSidecar.builder("node-1")
                 .listen("127.0.0.1", 0)
                 .drainDelay(Duration.ZERO)
-                .check("engine", liveness().fall(1), () -> guard.use(engine -> healthy()))
+                .check(
+                        "engine",
+                        liveness().fall(1),
+                        () -> guard.closeHasFailed ? unhealthy("the engine did not close") : healthy())
                 .install(backups)
                 .start();
         await().until(() -> Http.status(sidecar.address().getPort(), "/ready") == 200);

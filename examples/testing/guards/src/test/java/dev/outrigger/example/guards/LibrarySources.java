@@ -3,6 +3,7 @@ package dev.outrigger.example.guards;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.testing.ProjectFiles;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +77,8 @@ final class LibrarySources {
                 return new NodeAddress("n");
             } else if (method.getDeclaringClass() == Object.class) {
                 return method.invoke(Proxy.getInvocationHandler(self), args);
+            } else if (method.isDefault() && method.getReturnType() == boolean.class) {
+                return InvocationHandler.invokeDefault(self, method, args);
             }
             throw new UnsupportedOperationException(method.getName());
         }));
