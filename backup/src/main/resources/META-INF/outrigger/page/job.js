@@ -67,7 +67,7 @@ export const isHere = state => Boolean(state.status);
 export const documents = (state, id) => ({ job: `${ADMIN}jobs/${encodeURIComponent(id)}` });
 
 /** @type {(state: State) => import('./documents.js').Wanted} */
-export const followUps = ({ job }) => list({ version: job?.state });
+export const followUps = ({ job }) => (job?.type === 'restore' ? list({ version: job.state }) : {});
 
 /**
  * Shows the job that an answer names. Its address survives a reload.

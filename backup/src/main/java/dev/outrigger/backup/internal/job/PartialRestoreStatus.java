@@ -102,6 +102,6 @@ public final class PartialRestoreStatus {
         String names = String.join(", ", tables.subList(0, Math.min(MAX_NAMED, tables.size())))
                 + (tables.size() > MAX_NAMED ? " and more" : "");
         return "Job " + job.value() + " has not restored " + (tables.size() == 1 ? "table " : "tables ") + names
-                + ". Remove the cause that the job names, and restore what is missing before you make a new backup.";
+                + ". The job says why. Restore what is missing before you make a new backup.";
     }
 }

@@ -67,3 +67,6 @@ export const send = async (method, path, body) =>
 
 /** Reads the documents of the page again. */
 export const readAgain = () => dispatchEvent(new Event('readagain'));
+
+/** Shows a change of a view's own state, and reads nothing that is not due. */
+export const showAgain = () => dispatchEvent(new Event('showagain'));

@@ -217,6 +217,7 @@ function readEverythingAgain() {
 const rescueFocus = () => document.activeElement === document.body && main.focus({ preventScroll: true });
 
 addEventListener('readagain', readEverythingAgain);
+addEventListener('showagain', () => update());
 addEventListener('hashchange', () => {
     readEverythingAgain();
     rescueFocus();

@@ -1,6 +1,6 @@
 // The threads of the process, deadlocks first, and a recording of what it does.
 
-import { readAgain, request } from './api.js';
+import { readAgain, request, showAgain } from './api.js';
 import { h } from './dom.js';
 import { count, dateTime } from './text.js';
 
@@ -42,7 +42,7 @@ const thread = ({ id, name, state, deadlocked, lock, stack }) =>
 
 function tell(runs, note) {
     Object.assign(recording, { runs, note });
-    readAgain();
+    showAgain();
 }
 
 async function record() {

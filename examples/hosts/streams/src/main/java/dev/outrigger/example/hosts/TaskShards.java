@@ -47,15 +47,13 @@ final class TaskShards {
             joined.open();
             return Stream.concat(tasks(), restorations.shards()).toList();
         }
+        // One call late, because the probes see an open gate at once, but a list only after its call.
         if (!lastRestoring.isEmpty()) {
-            joined
-                    .open(); // One call late, because the probes see an open gate at once, but a list only after its
-                             // call.
+            joined.open();
         }
         List<NamedShard> restoring = restorations.shards().toList();
-        if (!restoring
-                .isEmpty()) { // A restored store stays listed until the next one begins, or the instance would look
-                              // idle.
+        // A restored store stays listed until the next one begins, or the instance would look idle.
+        if (!restoring.isEmpty()) {
             lastRestoring = restoring;
         }
         return lastRestoring;
