@@ -63,6 +63,24 @@ class OldDataPageTest extends RestartableNodeFixture {
     }
 
     @Test
+    void aRecordingTakesNoThreadDump() throws IOException {
+        node.start(builder -> builder.enable(OptionalRoute.ADMIN_THREADS).enable(OptionalRoute.ADMIN_JFR));
+        open("#/threads", "#threads");
+        browser.run("""
+                const real = fetch;
+                window.fetch = (address, options) => String(address).includes('jfr')
+                    ? Promise.resolve(Response.json({ error: 'It is busy.' }, { status: 409 }))
+                    : real(address, options);
+                """);
+        browser.requests();
+
+        browser.click("Record 10 s");
+
+        awaitText("#recording", "Nothing was recorded. It is busy.");
+        assertThat(browser.requests()).noneMatch(address -> address.contains("threads"));
+    }
+
+    @Test
     void aHiddenTabDoesNotCallTheNodeHealthy() throws IOException {
         node.start();
         node.backUp("night");
