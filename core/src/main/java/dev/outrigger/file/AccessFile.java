@@ -4,10 +4,8 @@ import dev.outrigger.file.internal.Digests;
 import dev.outrigger.file.internal.WatchedFiles;
 import dev.outrigger.file.internal.WatchedFiles.NamedFileException;
 import dev.outrigger.log.Log;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -117,9 +115,9 @@ public final class AccessFile<T> implements WatchedResource {
      */
     public static <T> AccessFile<T> read(Format<T> format, Path file, LongSupplier nanoTime) {
         try {
+            // Before the read, since the writer of a named pipe may remove it afterwards.
+            boolean isPipe = WatchedFiles.isPipe(format.what, file);
             byte[] content = WatchedFiles.read(format.what, file, format.maxBytes);
-            boolean isPipe =
-                    Files.readAttributes(file, BasicFileAttributes.class).isOther();
             AccessFile<T> read =
                     new AccessFile<>(format, file, isPipe, nanoTime, parse(format, file, content), digest(content));
             read.report(read.grant.problem);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
@@ -183,8 +184,21 @@ public final class WatchedFiles<T> implements WatchedResource {
             }
             return content;
         } catch (IOException e) {
-            throw new NamedFileException(FileFailures.explain("Cannot read the " + what + " from " + file, e), e);
+            throw unreadable(what, file, e);
         }
+    }
+
+    /** Tells whether a file is a pipe or a device, and so can be read only once. Throws as {@link #read(String, Path, int)} does. */
+    public static boolean isPipe(String what, Path file) {
+        try {
+            return Files.readAttributes(file, BasicFileAttributes.class).isOther();
+        } catch (IOException e) {
+            throw unreadable(what, file, e);
+        }
+    }
+
+    private static NamedFileException unreadable(String what, Path file, IOException e) {
+        return new NamedFileException(FileFailures.explain("Cannot read the " + what + " from " + file, e), e);
     }
 
     private static byte[] digest(List<byte[]> contents) {
