@@ -526,7 +526,7 @@ public final class HealthMonitor implements AutoCloseable {
         if (!started && startCalled && allHaveBeenOpen) {
             started = true;
             if (shardPoller != null) {
-                shardPoller.nodeStarted();
+                shardPoller.engineStarted();
             }
         }
         List<CheckReport> checkReports = new ArrayList<>();

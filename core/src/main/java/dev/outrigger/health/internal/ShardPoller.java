@@ -69,14 +69,17 @@ final class ShardPoller implements CallSchedule {
     private long startedElapsedAt;
     private long calls;
 
-    /** How many calls had begun when the node's gates first opened. */
+    /** How many calls had begun when the engine last started. */
     private long callsBeforeStart;
 
-    /** How many calls had begun when the last outage ended. */
-    private long callsBeforeReopening;
-
     private boolean due = true;
+
+    /** The last result, also if it no longer counts. The next poll may need its total. */
+    private @Nullable ShardPollResult lastResult;
+
+    /** The last result since the engine started. */
     private @Nullable ShardPollResult latest;
+
     private long latestActiveNanos;
 
     /** How much of the age of the latest result does not count, since the polls were paused. */
@@ -120,22 +123,19 @@ final class ShardPoller implements CallSchedule {
         paused = present.isPresent();
         boolean wasInOutage = inOutage;
         inOutage = present.isPresent() && present.get().isOutage();
-        if (wasInOutage && !inOutage) { // The engine has started again, perhaps with other data.
-            callsBeforeReopening = calls;
-            forgetStates();
+        if (wasInOutage && !inOutage) {
+            engineStarted();
         }
         excusedNanos += pausedNanos;
     }
 
     /**
-     * Notes that the gates of the node have opened. An earlier list without shards only says that the engine did not know them yet, and must not
-     * make the node ready.
+     * Notes that the gates of the node have first opened, or that an outage has ended. An earlier list may lack shards or describe other data, so
+     * it must not make the node ready.
      */
-    void nodeStarted() {
+    void engineStarted() {
         callsBeforeStart = calls;
-        if (latest != null && latest.counts().active() == 0) {
-            forgetStates();
-        }
+        forgetStates();
     }
 
     private void forgetStates() {
@@ -165,7 +165,7 @@ final class ShardPoller implements CallSchedule {
         if (call != null || untilDue() > (signalled ? 0 : CallSchedule.slack(INTERVAL))) {
             return Optional.ofNullable(call).filter(last -> !last.isSubmitted());
         }
-        ShardPollResult previous = latest;
+        ShardPollResult previous = lastResult;
         Callable<ShardPollResult> logged = exceptions.around(() -> poll(previous, wake));
         TimedCall<ShardPollResult> started = new TimedCall<>(() -> hostCalls.call(logged), clock, () -> {
             if (awaited || !unchanged) {
@@ -310,13 +310,13 @@ final class ShardPoller implements CallSchedule {
         long duration = result.activeNanos() - call.startActiveNanos();
         if (result.value().isPresent()) {
             changed |= !unchanged || latest == null;
-            latest = result.value().get();
+            lastResult = result.value().get();
+            latest = lastResult;
             excusedNanos = 0;
             boolean inTime = duration <= MAX_AGE;
             latestActiveNanos = inTime ? result.activeNanos() : call.startActiveNanos();
             fault = inTime ? null : fault;
-            if (calls <= callsBeforeReopening
-                    || (calls <= callsBeforeStart && latest.counts().active() == 0)) {
+            if (calls <= callsBeforeStart) {
                 forgetStates();
             }
         } else {

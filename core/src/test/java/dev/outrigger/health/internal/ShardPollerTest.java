@@ -249,6 +249,37 @@ class ShardPollerTest {
     }
 
     @Test
+    void aPartialListFromBeforeTheGateOpenedMakesNoNodeReady() {
+        ReadinessGate engine = ReadinessGate.closed("engine", "starting");
+        shards.setStates(shard(0, HEALTHY));
+        ManualMonitor monitor =
+                new ManualMonitor(HealthMonitor.builder().gate(engine).shards(shards));
+        monitor.runDueChecks();
+
+        engine.open();
+        assertThat(monitor.report().reasons()).containsExactly("shards");
+
+        monitor.runDueChecks();
+        assertThat(monitor.report().isReady()).isTrue();
+    }
+
+    @Test
+    void theLastKnownTotalOutlastsAnOutage() {
+        ManualMonitor monitor = newMonitor();
+        monitor.runDueChecks();
+        HostCalls.Pause closed =
+                new HostCalls.Pause(HostCalls.Scope.ENGINE, Optional.of(new JobPauses.Job("backup", "7")));
+        monitor.healthMonitor.hostCalls().begin(closed);
+        monitor.advance(Duration.ofSeconds(30));
+        shards.failTotal();
+
+        closed.end();
+        monitor.runDueChecks();
+
+        assertThat(monitor.report().shards().counts()).contains(new ShardCounts(1_024, 3, 1, 1, 1, 0));
+    }
+
+    @Test
     void theStatesFromBeforeAnOutageMakeNoNodeReady() {
         ManualMonitor monitor = newMonitor();
         monitor.runDueChecks();
