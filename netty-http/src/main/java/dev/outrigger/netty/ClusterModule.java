@@ -109,7 +109,12 @@ final class ClusterModule {
                         cluster.provider(),
                         cluster.calls(),
                         onlyMember,
-                        new ClusterRoutes.Replicas(shards, shardSafety, shardCalls, decision),
+                        new ClusterRoutes.Replicas(
+                                shards,
+                                shardSafety,
+                                shardCalls,
+                                decision,
+                                () -> monitor.report().started()),
                         this::health,
                         lane,
                         loop)

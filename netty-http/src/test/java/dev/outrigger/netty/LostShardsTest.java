@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.cluster.Member;
 import dev.outrigger.cluster.MemberStatus;
+import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.ops.OptionalRoute;
 import dev.outrigger.shard.NamedShard;
 import dev.outrigger.shard.ShardProvider;
@@ -55,6 +56,18 @@ final class LostShardsTest {
 
             leave(sidecar, "?force=true");
             await().until(() -> cluster.calls.equals(List.of("leave")));
+        }
+    }
+
+    @Test
+    void aNodeThatHasNotStartedMayHaveAnOnlyCopy() {
+        ReadinessGate engine = ReadinessGate.closed("engine", "looking for the partitions");
+        try (OpsSidecar sidecar = builder().gate(engine).start()) {
+            assertThat(leave(sidecar, "")).contains("It has not started yet", "409");
+            assertThat(cluster.calls).isEmpty();
+
+            engine.open();
+            assertThat(leave(sidecar, "")).contains("leaving");
         }
     }
 
@@ -114,15 +127,18 @@ final class LostShardsTest {
     }
 
     private OpsSidecar start(NamedShard... shards) {
-        OpsSidecar sidecar = OpsSidecar.builder("node-1")
+        OpsSidecar sidecar = builder(shards).start();
+        await().until(sidecar::isReady);
+        return sidecar;
+    }
+
+    private OpsSidecarBuilder builder(NamedShard... shards) {
+        return OpsSidecar.builder("node-1")
                 .listen("127.0.0.1", 0)
                 .drainDelay(Duration.ZERO)
                 .shards(ShardProvider.named(() -> List.of(shards)))
                 .cluster(cluster)
-                .enable(OptionalRoute.CLUSTER_LEAVE)
-                .start();
-        await().until(sidecar::isReady);
-        return sidecar;
+                .enable(OptionalRoute.CLUSTER_LEAVE);
     }
 
     private static String leave(OpsSidecar sidecar, String query) {

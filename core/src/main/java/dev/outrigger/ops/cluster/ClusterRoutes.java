@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -54,6 +55,10 @@ public final class ClusterRoutes {
     private static final String PROVIDER_UNAVAILABLE = "The call to the host has failed, or has taken longer than "
             + ProviderCallTracker.TIMEOUT.toSeconds() + " seconds. This changes no probe.";
 
+    private static final String NOT_STARTED =
+            "This node cannot leave safely now. It has not started yet, so it may have"
+                    + " shards that it does not report. Wait until /startup returns 200.";
+
     private static final Operation LEAVE = Operation.of(TAG)
             .details("Drains this node and then removes it from the cluster, without waiting for the removal. The node"
                     + " does not become ready again, but the sidecar runs until the host closes it. The removal waits"
@@ -64,8 +69,8 @@ public final class ClusterRoutes {
             .responses(200, "The node is leaving, or has left.", Response.JSON, ClusterJson.leavingSchema())
             .error(
                     409,
-                    "There is a restart risk, or this node has the only copy of a shard. Such a shard does not stop"
-                            + " the request if it is movable, or if the host hands it over to another member.")
+                    "There is a restart risk, or this node has not started, or has the only copy of a shard. Such a"
+                            + " shard does not stop the request if it is movable, or if the host hands it over to another member.")
             .error(503, PROVIDER_UNAVAILABLE);
 
     private static final Operation DOWN = Operation.of(TAG)
@@ -90,6 +95,7 @@ public final class ClusterRoutes {
     private final Callable<RestartSafety> shardSafety;
     private final ProviderExecutor shardExecutor;
     private final RestartDecision decision;
+    private final BooleanSupplier started;
     private final Supplier<Optional<ClusterHealth>> health;
 
     /**
@@ -114,6 +120,7 @@ public final class ClusterRoutes {
         this.shardSafety = replicas.safety();
         this.shards = replicas.provider();
         this.decision = replicas.decision();
+        this.started = replicas.started();
         this.health = health;
         this.shardExecutor = new ProviderExecutor("shard", replicas.calls(), lane, loop);
     }
@@ -124,12 +131,14 @@ public final class ClusterRoutes {
      * @param safety reads the replicas
      * @param calls tracks the calls that read them in the background
      * @param decision makes a verdict of what was read
+     * @param started tells whether all gates have been open. Until then, the engine may not list its replicas
      */
     public record Replicas(
             ShardProvider provider,
             Callable<RestartSafety> safety,
             ProviderCallTracker calls,
-            RestartDecision decision) {}
+            RestartDecision decision,
+            BooleanSupplier started) {}
 
     /**
      * Returns the routes.
@@ -254,6 +263,9 @@ public final class ClusterRoutes {
         if (closed.isPresent()) {
             return CompletableFuture.completedFuture(
                     objection(closed.get(), closed.get().reasonsNotToLeave(false)));
+        }
+        if (!started.getAsBoolean()) {
+            return CompletableFuture.completedFuture(Optional.of(NOT_STARTED));
         }
         return providerExecutor
                 .submit(this::state)
