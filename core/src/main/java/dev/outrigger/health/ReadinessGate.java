@@ -42,7 +42,10 @@ public interface ReadinessGate {
     /** Returns whether the gate is open. */
     boolean isOpen();
 
-    /** Opens the gate. When this method returns, probes already see it. */
+    /**
+     * Opens the gate. When this method returns, probes already see it. When the last gate opens for the first time,
+     * the node reads its shards again before it becomes ready.
+     */
     void open();
 
     /**

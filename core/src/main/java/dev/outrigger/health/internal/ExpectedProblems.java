@@ -74,6 +74,10 @@ final class ExpectedProblems {
     private boolean mutesHealth(HealthReport report) {
         boolean endsMuted = healthMuted && report.status() == HealthStatus.HEALTHY;
         healthMuted = false;
+        if (report.shards().counts().isEmpty()) {
+            // The states were discarded. If the recovery goes on, the last line must say so.
+            recoveryLoggedAt = null;
+        }
         if (onlyRecovers(report)) {
             healthMuted = isRecent(recoveryLoggedAt, report);
             recoveryLoggedAt = healthMuted ? recoveryLoggedAt : report.uptime();

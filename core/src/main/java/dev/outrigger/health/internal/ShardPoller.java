@@ -315,9 +315,10 @@ final class ShardPoller implements CallSchedule {
             excusedNanos = 0;
             boolean inTime = duration <= MAX_AGE;
             latestActiveNanos = inTime ? result.activeNanos() : call.startActiveNanos();
-            fault = inTime ? null : fault;
             if (calls <= callsBeforeStart) {
                 forgetStates();
+            } else if (inTime) {
+                fault = null;
             }
         } else {
             changed = true;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import dev.outrigger.cluster.internal.MemberDetails;
+import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.NamedShard;
 import dev.outrigger.shard.ShardProvider;
@@ -146,6 +147,25 @@ class RecoveryLogTest {
                 .satisfiesExactly(
                         line -> assertThat(line).startsWith("INFO n1: the node is degraded but ready: shards:"),
                         line -> assertThat(line).isEqualTo("INFO n1: the node is healthy"));
+    }
+
+    @Test
+    void aRecoveryThatGoesOnAfterTheGateOpensIsTheLastLineAboutHealth() {
+        ReadinessGate engine = ReadinessGate.closed("engine", "starting");
+        ManualMonitor gated = new ManualMonitor(HealthMonitor.builder()
+                .member("n1")
+                .gate(engine)
+                .shards(ShardProvider.named(() -> List.of(ORDERS.recovering(1, 20)))));
+        gated.advanceAndRun(Duration.ofSeconds(2));
+
+        engine.open();
+        gated.advanceAndRun(Duration.ofSeconds(2));
+
+        assertThat(log.messages())
+                .filteredOn(line -> line.contains("is healthy") || line.contains("is degraded"))
+                .last()
+                .asString()
+                .startsWith("INFO n1: the node is degraded");
     }
 
     @Test

@@ -264,6 +264,21 @@ class ShardPollerTest {
     }
 
     @Test
+    void withTheRuleNoneASlowListFromBeforeTheGateOpenedDoesNotEndReadiness() {
+        ReadinessGate engine = ReadinessGate.closed("engine", "starting");
+        ManualMonitor monitor = new ManualMonitor(
+                HealthMonitor.builder().gate(engine).shards(shards).shardRule(ShardRule.none()));
+        monitor.advance(Duration.ofSeconds(5));
+        engine.open();
+        assertThat(monitor.report().isReady()).isTrue();
+
+        monitor.executor.runAll();
+        monitor.healthMonitor.tick();
+
+        assertThat(monitor.report().isReady()).isTrue();
+    }
+
+    @Test
     void theLastKnownTotalOutlastsAnOutage() {
         ManualMonitor monitor = newMonitor();
         monitor.runDueChecks();

@@ -28,6 +28,7 @@ class ClusterOfOneTest {
     void start() throws Exception {
         node = new Node(Options.parse("--port=0", "--ops-port=0", "--data=" + data, "--token=" + TOKEN));
         running = node.start();
+        await().until(() -> get("/ready").statusCode() == 200);
     }
 
     @AfterEach

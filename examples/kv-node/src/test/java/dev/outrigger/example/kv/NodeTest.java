@@ -35,7 +35,7 @@ class NodeTest {
         try (Node node = new Node(options(Duration.ZERO))) {
             RunningNode running = node.start();
 
-            assertThat(get(running, "/ready").statusCode()).isEqualTo(200);
+            await().until(() -> get(running, "/ready").statusCode() == 200);
             assertThat(get(running, "/startup").statusCode()).isEqualTo(200);
             await().untilAsserted(() -> assertThat(get(running, "/health").body())
                     .startsWith("{\"ok\":true,\"status\":\"healthy\",\"node_id\":\"kv-node\",")
@@ -95,6 +95,7 @@ class NodeTest {
     void aDrainingNodeIsNotReadyButServes() throws Exception {
         Node node = new Node(options(Duration.ofSeconds(30)));
         RunningNode running = node.start();
+        await().until(() -> get(running, "/ready").statusCode() == 200);
         Thread closer = new Thread(node::close);
         closer.start();
 

@@ -47,14 +47,11 @@ final class TaskShards {
             joined.open();
             return Stream.concat(tasks(), restorations.shards()).toList();
         }
-        // One call late, because the probes see an open gate at once, but a list only after its call.
-        if (!lastRestoring.isEmpty()) {
-            joined.open();
-        }
         List<NamedShard> restoring = restorations.shards().toList();
         // A restored store stays listed until the next one begins, or the instance would look idle.
         if (!restoring.isEmpty()) {
             lastRestoring = restoring;
+            joined.open();
         }
         return lastRestoring;
     }
