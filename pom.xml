@@ -50,7 +50,9 @@
     </modules>
 
     <properties>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
+        <!-- For the sidecar and the agent, which run in the JVM of their host: Cassandra 5.0 runs on no later Java. -->
+        <sidecar.release>17</sidecar.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- Fixed, so that the same sources give the same jars, byte by byte. -->
         <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
@@ -77,28 +79,28 @@
         <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
 
         <commons-compress.version>1.28.0</commons-compress.version>
-        <awssdk.version>2.59.7</awssdk.version>
+        <awssdk.version>2.61.10</awssdk.version>
         <jackson.version>2.23.1</jackson.version>
         <jagged.version>1.0.0</jagged.version>
         <jspecify.version>1.0.1</jspecify.version>
-        <logback.version>1.6.8</logback.version>
+        <logback.version>1.6.10</logback.version>
         <jna.version>5.19.1</jna.version>
         <netty.version>4.2.22.Final</netty.version>
         <picocli.version>4.7.7</picocli.version>
         <progressbar.version>0.10.2</progressbar.version>
         <ratis.version>3.3.0</ratis.version>
-        <rocksdb.version>11.8.1</rocksdb.version>
+        <rocksdb.version>11.14.0</rocksdb.version>
         <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
         <simpleclient.version>0.16.0</simpleclient.version>
         <slf4j.version>2.0.20</slf4j.version>
         <snakeyaml.version>2.7</snakeyaml.version>
-        <zstd-jni.version>1.5.7-17</zstd-jni.version>
+        <zstd-jni.version>1.6.0-3</zstd-jni.version>
 
         <archunit.version>1.5.1</archunit.version>
-        <asm.version>9.10.1</asm.version>
+        <asm.version>9.11.1</asm.version>
         <assertj.version>3.27.7</assertj.version>
-        <awaitility.version>4.4.0</awaitility.version>
-        <axe-core.version>4.11.1</axe-core.version>
+        <awaitility.version>4.4.1</awaitility.version>
+        <axe-core.version>4.14.1</axe-core.version>
         <!-- Only the reference of a test. Schedules do not use it, since it leaves out a time that daylight saving skips. -->
         <cron-utils.version>9.2.1</cron-utils.version>
         <envoy-api.version>1.0.49</envoy-api.version>
@@ -108,13 +110,13 @@
         <junit.version>6.1.3</junit.version>
         <kubernetes-client.version>8.0.0</kubernetes-client.version>
         <protobuf-java-util.version>3.25.1</protobuf-java-util.version>
-        <swagger-parser.version>2.1.48</swagger-parser.version>
-        <s3proxy.version>4.1.0</s3proxy.version>
+        <swagger-parser.version>2.1.49</swagger-parser.version>
+        <s3proxy.version>4.4.0</s3proxy.version>
         <selenium.version>4.55.0</selenium.version>
 
-        <checkstyle.version>14.4.0</checkstyle.version>
-        <error-prone.version>2.50.0</error-prone.version>
-        <nullaway.version>0.14.3</nullaway.version>
+        <checkstyle.version>14.6.0</checkstyle.version>
+        <error-prone.version>2.54.0</error-prone.version>
+        <nullaway.version>0.14.4</nullaway.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
         <antrun-plugin.version>3.2.0</antrun-plugin.version>
@@ -124,24 +126,22 @@
         <compiler-plugin.version>3.16.0</compiler-plugin.version>
         <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
         <dependency-plugin.version>3.11.0</dependency-plugin.version>
-        <deploy-plugin.version>3.1.4</deploy-plugin.version>
-        <enforcer-plugin.version>3.7.0</enforcer-plugin.version>
-        <!-- The last that runs with Maven 3.8. -->
-        <exec-plugin.version>3.6.4</exec-plugin.version>
-        <!-- The last that runs with Maven 3.8. -->
-        <flatten-plugin.version>1.8.0</flatten-plugin.version>
+        <deploy-plugin.version>3.2.0</deploy-plugin.version>
+        <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
+        <exec-plugin.version>3.8.1</exec-plugin.version>
+        <flatten-plugin.version>1.10.2</flatten-plugin.version>
         <gpg-plugin.version>3.2.8</gpg-plugin.version>
-        <install-plugin.version>3.1.4</install-plugin.version>
-        <jar-plugin.version>3.5.0</jar-plugin.version>
+        <install-plugin.version>3.2.0</install-plugin.version>
+        <jar-plugin.version>3.5.1</jar-plugin.version>
         <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
-        <!-- It never runs: the tool takes the standard texts of licences from its jar. The last for Maven 3.8. -->
-        <license-plugin.version>2.7.1</license-plugin.version>
+        <!-- It never runs: the tool takes the standard texts of licences from its jar. -->
+        <license-plugin.version>2.11.1</license-plugin.version>
         <resources-plugin.version>3.5.0</resources-plugin.version>
         <shade-plugin.version>3.6.2</shade-plugin.version>
-        <site-plugin.version>3.21.0</site-plugin.version>
-        <source-plugin.version>3.4.0</source-plugin.version>
-        <spotless-plugin.version>3.11.0</spotless-plugin.version>
-        <surefire-plugin.version>3.6.1</surefire-plugin.version>
+        <site-plugin.version>3.22.0</site-plugin.version>
+        <source-plugin.version>3.5.0</source-plugin.version>
+        <spotless-plugin.version>3.12.0</spotless-plugin.version>
+        <surefire-plugin.version>3.7.0</surefire-plugin.version>
     </properties>
 
     <dependencyManagement>
@@ -187,15 +187,13 @@
                 <artifactId>jackson-core</artifactId>
                 <version>${jackson.version}</version>
             </dependency>
-            <!-- libzstd itself, which the JDK has no equal of: it compresses with several threads and checks what it decompresses.
-                 Versions from -18 on, 1.6.0-1 included, look their functions up by name among all libraries of the class loader on
-                 JDK 22 and newer, and find those of a host's RocksDB, which are others (ZstdBesideRocksDbTest). -->
+            <!-- libzstd itself, which the JDK has no equal of: it compresses with several threads and checks what it decompresses. -->
             <dependency>
                 <groupId>com.github.luben</groupId>
                 <artifactId>zstd-jni</artifactId>
                 <version>${zstd-jni.version}</version>
             </dependency>
-            <!-- The age format, so that standard tools open an encrypted backup; 4 jars and 133 KB. Later versions need Java 21. Optional. -->
+            <!-- The age format, so that standard tools open an encrypted backup; 4 jars and 133 KB. Optional. -->
             <dependency>
                 <groupId>com.exceptionfactory.jagged</groupId>
                 <artifactId>jagged-x25519</artifactId>
@@ -614,10 +612,10 @@
                         <configuration>
                             <rules>
                                 <requireMavenVersion>
-                                    <version>[3.8.7,)</version>
+                                    <version>[3.10,)</version>
                                 </requireMavenVersion>
                                 <requireJavaVersion>
-                                    <version>[17,)</version>
+                                    <version>[25,)</version>
                                 </requireJavaVersion>
                             </rules>
                         </configuration>
@@ -982,12 +980,9 @@
             </build>
         </profile>
 
-        <!-- What finds faults but needs a newer JDK than users do: switches itself on where there is one. -->
+        <!-- The linters. They are off by default, so that the quick start neither downloads them nor waits for them. -->
         <profile>
             <id>strict</id>
-            <activation>
-                <jdk>[22,)</jdk>
-            </activation>
             <properties>
                 <!-- Off: what would have us depend on Guava or its annotations, forbids arrays and tables by ordinal where they are fast and private, or asks
                      for the future of each write and close of a channel. -->

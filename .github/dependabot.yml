@@ -13,14 +13,6 @@ updates:
       - examples/hosts/**
     # The deliberate pins. The POMs give the full reasons.
     ignore:
-      # Later versions call the functions of a host's RocksDB.
-      - dependency-name: com.github.luben:zstd-jni
-      # Later versions need Java 21.
-      - dependency-name: com.exceptionfactory.jagged:*
-      # Later versions need Maven 3.9.
-      - dependency-name: org.codehaus.mojo:exec-maven-plugin
-      - dependency-name: org.codehaus.mojo:flatten-maven-plugin
-      - dependency-name: org.codehaus.mojo:license-maven-plugin
       # The benchmarks name the version that they compare with.
       - dependency-name: io.prometheus.jmx:jmx_prometheus_javaagent
       # It must match the protobuf-java of Envoy's model.

@@ -16,6 +16,7 @@
     <description>What a host implements and what an answer is made of: health, shards, metrics, routes</description>
 
     <properties>
+        <maven.compiler.release>${sidecar.release}</maven.compiler.release>
         <skipPublishing>false</skipPublishing>
     </properties>
 

@@ -79,9 +79,6 @@
         <!-- The hosts have no parent, and so no formatter and no Checkstyle of their own. -->
         <profile>
             <id>strict</id>
-            <activation>
-                <jdk>[22,)</jdk>
-            </activation>
             <build>
                 <plugins>
                     <plugin>

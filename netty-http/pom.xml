@@ -16,6 +16,7 @@
     <description>The sidecar's front door: a small HTTP server on Netty</description>
 
     <properties>
+        <maven.compiler.release>${sidecar.release}</maven.compiler.release>
         <skipPublishing>false</skipPublishing>
     </properties>
 

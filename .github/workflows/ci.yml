@@ -15,7 +15,7 @@ jobs:
     # .ci/run installs its clients from Debian 12, and its linters need Node.js. Tests kill processes, which somebody must reap.
     # The tests of full disks mount a tmpfs, and are skipped where that is refused, as Docker does by default.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     steps:
       - uses: actions/checkout@v5

@@ -28,7 +28,7 @@ jobs:
     timeout-minutes: 40
     # As in ci.yml.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     steps:
       - uses: actions/checkout@v5

@@ -33,11 +33,14 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           # Writes a settings.xml that reads these two variables.
           server-id: central
           server-username: CENTRAL_USERNAME
           server-password: CENTRAL_PASSWORD
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       # With the version of the tag, so that VersionTest fails if the commit has another.
       - run: >
           mvn --batch-mode -Prelease,central deploy "-Drevision=${GITHUB_REF_NAME#v}"

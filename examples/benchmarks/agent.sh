@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Compares the agent with jmx_exporter in a Kafka broker with 1,000 partitions: CPU for a scrape, idle CPU, time added to the start, and RSS.
 # The part "floor" compares a scrape with only reading the same attributes.
-# README.md describes the method. Needs Linux, JDK 17, Maven and curl.
+# README.md describes the method. Needs Linux, JDK 25, Maven and curl.
 #
 # Exits with status 1 if a figure exceeds its limit. AGENT names another jar of the agent, such as that of an earlier release.
 # BUILD=no uses the jars of the previous run.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares backup and restore of a node's table with tar and zstd on the same disk: "tar -I 'zstd -3 -T2'" and "zstd -dc | tar x". The node
-# is called over HTTP, with a heap of 64 MiB. README.md describes the method. Needs JDK 17, Maven, curl, tar, zstd, age and restic.
+# is called over HTTP, with a heap of 64 MiB. README.md describes the method. Needs JDK 25, Maven, curl, tar, zstd, age and restic.
 # --incremental and --smoke also need GNU time, haproxy and weed (SeaweedFS).
 #
 #   examples/benchmarks/backup.sh                1 GiB in 64 files as 1, 4 and 64 shards, plain and encrypted, and 20,000 small files

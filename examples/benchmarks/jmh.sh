@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the JMH benchmarks several times, each time in new JVMs, and prints the ratios of time and allocation to the baselines: the median,
-# minimum and maximum of the rounds. A round takes about two minutes. Needs JDK 17 and Maven.
+# minimum and maximum of the rounds. A round takes about two minutes. Needs JDK 25 and Maven.
 #
 #   ROUNDS=3 examples/benchmarks/jmh.sh
 set -euo pipefail

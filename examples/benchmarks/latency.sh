@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures how soon a fault shows on the probes, on the other members and on the status page, and prints each time as a ratio to the one that
-# the documents promise. It runs the tests with the tag "latency", one at a time. Needs JDK 17, Maven, openssl, chromium and chromium-driver,
+# the documents promise. It runs the tests with the tag "latency", one at a time. Needs JDK 25, Maven, openssl, chromium and chromium-driver,
 # and an idle machine; root for the full disks.
 #
 # Exits with status 1 if a ratio is above 1.

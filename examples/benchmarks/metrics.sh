@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares /metrics with the exporters of Prometheus: JmxSource with the agent jmx_exporter, PrometheusSource with the writer of client_java,
-# and SimpleclientSource with the HTTP server of simpleclient. README.md describes the method. Needs JDK 17, Maven and curl 7.84.
+# and SimpleclientSource with the HTTP server of simpleclient. README.md describes the method. Needs JDK 25, Maven and curl 7.84.
 #
 # Exits with status 1 if a limit is missed.
 #

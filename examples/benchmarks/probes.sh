@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Compares the probe /health/quick of a kv-node with all features, of a sidecar without features, and of a bare Netty HttpServerCodec server
 # with a constant answer. All servers get the same JVM options, are warmed up, and take turns (A B, B A, A B, ...), so that other load affects
-# them equally. Needs JDK 17, Maven, curl and wrk (apt-get install wrk).
+# them equally. Needs JDK 25, Maven, curl and wrk (apt-get install wrk).
 #
 # Exits with status 1 if the median throughput ratio is below 0.85, or the sidecar allocates more per request.
 #

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Compares the CPU time of a poll of named shards with that of numbered ones, for 10,000 and 100,000 shards. Needs JDK 17 and Maven.
+# Compares the CPU time of a poll of named shards with that of numbered ones, for 10,000 and 100,000 shards. Needs JDK 25 and Maven.
 #
 #   examples/benchmarks/shards.sh
 set -euo pipefail

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares the start of a sidecar with one check and one registry with that of a bare Netty HttpServerCodec server: the time from the start of the
-# process to the first 200, and the resident memory. The servers take turns (A B, B A, ...). Linux only. Needs JDK 17 and Maven.
+# process to the first 200, and the resident memory. The servers take turns (A B, B A, ...). Linux only. Needs JDK 25 and Maven.
 #
 # Exits with status 1 if the ratio of the median times is above 1.6, or that of the memory above 1.2.
 #

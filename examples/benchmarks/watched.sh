@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Compares in real time the CPU time of a node with the sidecar, one with the HTTP server of client_java, and one without a server: idle, and
 # while they are probed and scraped. The sidecar runs with five checks and 16 shards, and without them.
-# README.md describes the method. Takes eight minutes after the build. Linux only. Needs JDK 17 and Maven.
+# README.md describes the method. Takes eight minutes after the build. Linux only. Needs JDK 25 and Maven.
 #
 # Exits with status 1 if a limit is missed. With --smoke it runs for 15 s, and ignores the limits.
 #

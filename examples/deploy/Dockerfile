@@ -3,7 +3,7 @@
 #   docker run --hostname kv-1 --stop-timeout 60 -p 127.0.0.1:6000:6000 -p 127.0.0.1:8080:8080 -v kv-data:/data kv-node
 # Without --stop-timeout, Docker kills the node 10 s after it has told it to stop. Without --hostname, a new container would not
 # recognize the backups of a lost volume. To keep backups off that volume, mount another one and add --backup-root.
-FROM maven:3-eclipse-temurin-17 AS build
+FROM maven:3-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
 RUN mvn -q -B -DskipTests -pl examples/kv-node -am package dependency:copy-dependencies \
@@ -11,7 +11,7 @@ RUN mvn -q -B -DskipTests -pl examples/kv-node -am package dependency:copy-depen
     && cp -R examples/kv-node/target/lib /kv-node \
     && cp examples/kv-node/target/outrigger-example-kv-node-*.jar /kv-node
 
-FROM eclipse-temurin:17-jre
+FROM eclipse-temurin:25-jre
 RUN useradd --uid 10001 --create-home kv && install -d -o kv /data
 COPY --from=build /kv-node /kv-node
 USER 10001

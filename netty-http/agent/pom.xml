@@ -18,6 +18,7 @@
     <description>Probes, metrics and a status page for any JVM, as a Java agent</description>
 
     <properties>
+        <maven.compiler.release>${sidecar.release}</maven.compiler.release>
         <skipPublishing>false</skipPublishing>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <!-- Otherwise a second build would take the shaded jar for the module's own, and shade it again. -->

@@ -15,6 +15,10 @@
     <name>Outrigger Hosts: Cassandra with the agent</name>
     <description>Tests the agent in unchanged Cassandra nodes</description>
 
+    <properties>
+        <maven.compiler.release>${cassandra.release}</maven.compiler.release>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>org.apache.cassandra</groupId>
@@ -32,6 +36,10 @@
 
     <build>
         <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-toolchains-plugin</artifactId>
+            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-dependency-plugin</artifactId>

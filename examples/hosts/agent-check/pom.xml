@@ -15,6 +15,10 @@
     <name>Outrigger Hosts: check of the agent</name>
     <description>What the tests of the agent in all products share</description>
 
+    <properties>
+        <maven.compiler.release>${cassandra.release}</maven.compiler.release>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>org.junit.jupiter</groupId>

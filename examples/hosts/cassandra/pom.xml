@@ -16,8 +16,8 @@
     <description>A Cassandra node with the sidecar in its process</description>
 
     <properties>
+        <maven.compiler.release>${cassandra.release}</maven.compiler.release>
         <exec.skip>false</exec.skip>
-        <exec.mainClass>dev.outrigger.example.hosts.CassandraNode</exec.mainClass>
     </properties>
 
     <dependencies>
@@ -42,6 +42,25 @@
 
     <build>
         <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-toolchains-plugin</artifactId>
+            </plugin>
+            <!-- For exec:exec, since Cassandra cannot run in the JVM of Maven. -->
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>exec-maven-plugin</artifactId>
+                <configuration>
+                    <executable>java</executable>
+                    <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
+                    <arguments>
+                        <argument>@${project.basedir}/jvm.options</argument>
+                        <argument>-classpath</argument>
+                        <classpath/>
+                        <argument>dev.outrigger.example.hosts.CassandraNode</argument>
+                    </arguments>
+                </configuration>
+            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>

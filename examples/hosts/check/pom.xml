@@ -15,6 +15,10 @@
     <name>Outrigger Hosts: check</name>
     <description>What the tests of all hosts share</description>
 
+    <properties>
+        <maven.compiler.release>${cassandra.release}</maven.compiler.release>
+    </properties>
+
     <dependencies>
         <!-- Provided: the tests run with what the host resolves. -->
         <dependency>
@@ -31,7 +35,7 @@
         <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
-            <version>4.4.0</version>
+            <version>4.4.1</version>
         </dependency>
     </dependencies>
 </project>

@@ -19,13 +19,13 @@
         <dependency>
             <groupId>org.xerial</groupId>
             <artifactId>sqlite-jdbc</artifactId>
-            <version>3.54.1.0</version>
+            <version>3.55.0.0</version>
             <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>com.h2database</groupId>
             <artifactId>h2</artifactId>
-            <version>2.5.252</version>
+            <version>2.6.260</version>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -34,31 +34,29 @@
             <version>2.7.4</version>
             <scope>test</scope>
         </dependency>
-        <!-- The last that runs on Java 17. -->
         <dependency>
             <groupId>org.apache.lucene</groupId>
             <artifactId>lucene-core</artifactId>
-            <version>9.12.3</version>
+            <version>10.6.1</version>
             <scope>test</scope>
         </dependency>
-        <!-- The last that runs on Java 17. -->
         <dependency>
             <groupId>org.apache.derby</groupId>
             <artifactId>derby</artifactId>
-            <version>10.16.1.1</version>
+            <version>10.17.1.0</version>
             <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>org.rocksdb</groupId>
             <artifactId>rocksdbjni</artifactId>
-            <version>11.8.1</version>
+            <version>11.14.0</version>
             <scope>test</scope>
         </dependency>
         <!-- For the released programs, one of which has both SQLite and Micrometer. -->
         <dependency>
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-registry-prometheus</artifactId>
-            <version>1.15.12</version>
+            <version>1.18.1</version>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -20,12 +20,12 @@
         <dependency>
             <groupId>io.grpc</groupId>
             <artifactId>grpc-protobuf</artifactId>
-            <version>1.84.1</version>
+            <version>1.86.0</version>
         </dependency>
         <dependency>
             <groupId>io.grpc</groupId>
             <artifactId>grpc-services</artifactId>
-            <version>1.84.1</version>
+            <version>1.86.0</version>
         </dependency>
         <dependency>
             <groupId>dev.outrigger</groupId>
@@ -36,7 +36,7 @@
         <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
-            <version>4.4.0</version>
+            <version>4.4.1</version>
             <scope>test</scope>
         </dependency>
     </dependencies>

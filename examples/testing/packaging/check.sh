@@ -7,7 +7,7 @@ cd "$(dirname "$0")/../../.."
 source examples/testing/packaging/outside.sh
 
 link_repository
-maven -DskipTests '-P!strict' -pl netty-http,backup -am install
+maven -DskipTests -pl netty-http,backup -am install
 for artifact in outrigger-{core,netty-http,backup}; do
     [[ -f $repository/dev/outrigger/$artifact/$version/$artifact-$version-sources.jar ]] || fail "$artifact: no sources were installed"
 done
@@ -32,7 +32,7 @@ run all-modules epoll java --add-modules ALL-MODULE-PATH "${module[@]}"
 
 # The AWS SDK and its HTTP client have no descriptors, so ours must require what they need of the JDK. Netty works without jdk.unsupported.
 java --show-module-resolution --dry-run "${module[@]}" >"$work/resolved"
-needed=$(jdeps --print-module-deps --ignore-missing-deps --multi-release 17 "$project/target/plain.jar")
+needed=$(jdeps --print-module-deps --ignore-missing-deps --multi-release 25 "$project/target/plain.jar")
 for name in ${needed//,/ }; do
     if [[ $name != java.base && $name != jdk.unsupported ]] && ! grep -qF " $name jrt:" "$work/resolved"; then fail "no module requires $name"; fi
 done

@@ -32,7 +32,7 @@ deploy() (
     if maven -Prelease validate >"$work/refusal" 2>&1 || ! grep -q 'release.url: not set' "$work/refusal"; then
         fail "the profile does not ask for what the owner knows: $(cat "$work/refusal")"
     fi
-    maven -DskipTests '-Prelease,!strict' "-Drevision=$version" "${owner[@]}" "-DaltDeploymentRepository=rehearsal::file://$published" deploy
+    maven -DskipTests -Prelease "-Drevision=$version" "${owner[@]}" "-DaltDeploymentRepository=rehearsal::file://$published" deploy
 )
 
 # element POM PATH: prints the text of an element, such as scm/url.

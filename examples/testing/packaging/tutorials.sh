@@ -7,5 +7,5 @@ cd "$(dirname "$0")/../../.."
 source examples/testing/packaging/outside.sh
 
 link_repository
-maven -DskipTests '-P!strict' -pl netty-http,backup/tool -am install
+maven -DskipTests -pl netty-http,backup/tool -am install
 mvn --batch-mode -Pdeploy -pl examples/deploy -am "-Dtest=${1:-*TutorialTest}" "-Dtutorial.repository=$repository" test

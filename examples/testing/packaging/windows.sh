@@ -63,7 +63,7 @@ prepare() {
     for port in 6000 8080; do
         if (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then fail "port $port is taken: the quick start needs it"; fi
     done
-    micromamba create --quiet --yes --prefix "$work/jdk" --platform win-64 --override-channels --channel conda-forge openjdk=17
+    micromamba create --quiet --yes --prefix "$work/jdk" --platform win-64 --override-channels --channel conda-forge openjdk=25
     cp "$work"/jdk/{msvcp140,vcruntime140,vcruntime140_1}.dll "$work/jdk/Library/lib/jvm/bin"
     wineboot --init
     mkdir -p "$drive/$clone"

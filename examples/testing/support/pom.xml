@@ -17,6 +17,11 @@
     <name>Outrigger Test Support</name>
     <description>What the tests of several modules share: clocks, captured logs, clients, ports and external programs</description>
 
+    <properties>
+        <!-- The tests of the sidecar also run on its oldest Java. -->
+        <maven.compiler.release>${sidecar.release}</maven.compiler.release>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>org.assertj</groupId>

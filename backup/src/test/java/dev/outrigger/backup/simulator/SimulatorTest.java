@@ -31,19 +31,10 @@ class SimulatorTest {
 
     private static final ExecutorService THREADS = threads();
 
-    /** Returns virtual threads if the JDK has them. If one core runs all of them, a switch between two processes takes little time. */
+    /** Returns virtual threads. If one core runs all of them, a switch between two processes takes little time. */
     private static ExecutorService threads() {
-        try {
-            System.setProperty("jdk.virtualThreadScheduler.parallelism", "1");
-            return (ExecutorService)
-                    Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
-        } catch (ReflectiveOperationException e) {
-            return Executors.newCachedThreadPool(task -> {
-                Thread thread = new Thread(task, "simulated-process");
-                thread.setDaemon(true);
-                return thread;
-            });
-        }
+        System.setProperty("jdk.virtualThreadScheduler.parallelism", "1");
+        return Executors.newVirtualThreadPerTaskExecutor();
     }
 
     @AfterAll

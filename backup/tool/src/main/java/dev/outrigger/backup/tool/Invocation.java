@@ -104,19 +104,8 @@ record Invocation(
         try {
             return Files.readSymbolicLink(PROCESS.resolve("fd/2")).toString().matches("/dev/(pts/|tty|console).*");
         } catch (IOException | UnsupportedOperationException e) {
-            return hasConsole();
-        }
-    }
-
-    /** Tells whether there is a terminal. JDK 22 to 24 return a console even without one. */
-    @SuppressWarnings("SystemConsoleNull") // as before JDK 22 and since 25
-    private static boolean hasConsole() {
-        Console console = System.console();
-        try {
-            return console != null
-                    && (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException e) {
-            return true;
+            Console console = System.console();
+            return console != null && console.isTerminal();
         }
     }
 }
