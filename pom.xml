@@ -984,9 +984,9 @@
         <profile>
             <id>strict</id>
             <properties>
-                <!-- Off: what would have us depend on Guava or its annotations, forbids arrays and tables by ordinal where they are fast and private, or asks
-                     for the future of each write and close of a channel. -->
-                <error-prone.off>-Xep:StringSplitter:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:InlineMeSuggester:OFF</error-prone.off>
+                <!-- Off: what would have us depend on Guava or its annotations, forbids arrays and tables by ordinal where they are fast and private, asks
+                     for the future of each write and close of a channel, or objects to an early "return List.of()". -->
+                <error-prone.off>-Xep:StringSplitter:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:InlineMeSuggester:OFF -Xep:MixedMutabilityReturnType:OFF</error-prone.off>
                 <error-prone.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* ${error-prone.off}</error-prone.plugin>
             </properties>
             <build>

@@ -100,6 +100,7 @@ record Invocation(
         }
     }
 
+    @SuppressWarnings("SystemConsoleNull") // Only JDK 22 to 24 always return a console.
     private static boolean errorsGoToTerminal() {
         try {
             return Files.readSymbolicLink(PROCESS.resolve("fd/2")).toString().matches("/dev/(pts/|tty|console).*");

@@ -167,28 +167,27 @@ public record RetentionText(LibraryNames names, Location location) {
     }
 
     private String advice(KeepReason reason) {
-        if (reason instanceof Foreign || reason instanceof BeforeNotice) {
-            return ". No retention rule deletes it until the " + (reason instanceof Foreign ? "replacement " : "")
-                    + "notice is dismissed with " + dismissal() + ", or ends with a restore";
-        } else if (reason instanceof BeforeChange) {
-            return ". It stays until you remove their records, which " + request("GET", "/changed-files") + " lists";
-        } else if (reason instanceof WithoutInterim without) {
-            return without.isLatest()
-                    ? ". It stays until the tables are restored and backed up again, or until " + dismissal()
-                    : advice(without.reason());
-        } else if (reason instanceof Safeguarded safeguarded) {
-            return safeguarded.all().stream().map(this::advice).distinct().collect(Collectors.joining());
-        } else if (reason instanceof Held) {
-            return ". It stays until " + dismissal();
-        } else if (reason instanceof Calendar calendar) {
-            return calendar.lastCopy().map(this::advice).orElse("");
-        } else if (reason instanceof LastCopy copy) {
-            return copy.missing()
-                    .map(table -> ". Newer backups do not have table " + table + ". If it was dropped on purpose: "
-                            + request("PUT", "/dropped-tables/" + table.encoded()))
-                    .orElse("");
-        }
-        return "";
+        return switch (reason) {
+            case Foreign _, BeforeNotice _ ->
+                ". No retention rule deletes it until the " + (reason instanceof Foreign ? "replacement " : "")
+                        + "notice is dismissed with " + dismissal() + ", or ends with a restore";
+            case BeforeChange _ ->
+                ". It stays until you remove their records, which " + request("GET", "/changed-files") + " lists";
+            case WithoutInterim without ->
+                without.isLatest()
+                        ? ". It stays until the tables are restored and backed up again, or until " + dismissal()
+                        : advice(without.reason());
+            case Safeguarded safeguarded ->
+                safeguarded.all().stream().map(this::advice).distinct().collect(Collectors.joining());
+            case Held _ -> ". It stays until " + dismissal();
+            case Calendar calendar -> calendar.lastCopy().map(this::advice).orElse("");
+            case LastCopy copy ->
+                copy.missing()
+                        .map(table -> ". Newer backups do not have table " + table + ". If it was dropped on purpose: "
+                                + request("PUT", "/dropped-tables/" + table.encoded()))
+                        .orElse("");
+            default -> "";
+        };
     }
 
     private String advice(Safeguard safeguard) {

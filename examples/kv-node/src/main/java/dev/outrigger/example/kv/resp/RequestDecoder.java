@@ -70,17 +70,15 @@ final class RequestDecoder extends SimpleChannelInboundHandler<RedisMessage> {
     }
 
     private void readString(ChannelHandlerContext ctx, RedisMessage message) {
-        if (message instanceof BulkStringHeaderRedisMessage header) {
-            beginString(ctx, header.bulkStringLength());
-        } else if (message instanceof FullBulkStringRedisMessage whole && whole.isNull()) {
-            fail(ctx, "invalid bulk length");
-        } else if (message instanceof FullBulkStringRedisMessage) {
-            beginString(ctx, 0); // Netty returns only the null and the empty string as full messages
-            endString(ctx);
-        } else if (message instanceof BulkStringRedisContent content) {
-            appendContent(ctx, content);
-        } else {
-            fail(ctx, "expected '$'");
+        switch (message) {
+            case BulkStringHeaderRedisMessage header -> beginString(ctx, header.bulkStringLength());
+            case FullBulkStringRedisMessage whole when whole.isNull() -> fail(ctx, "invalid bulk length");
+            case FullBulkStringRedisMessage _ -> {
+                beginString(ctx, 0); // Netty returns only the null and the empty string as full messages
+                endString(ctx);
+            }
+            case BulkStringRedisContent content -> appendContent(ctx, content);
+            default -> fail(ctx, "expected '$'");
         }
     }
 

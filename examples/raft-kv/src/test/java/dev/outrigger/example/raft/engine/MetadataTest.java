@@ -87,7 +87,7 @@ class MetadataTest {
         ExecutorService threads = Executors.newFixedThreadPool(9);
         try {
             Callable<Optional<Register>> write = () -> cluster.nodes()
-                    .get((int) (Thread.currentThread().getId() % 3))
+                    .get((int) (Thread.currentThread().threadId() % 3))
                     .metadata()
                     .compareAndSet("d", Register.ABSENT, bytes("me"));
             List<Future<Optional<Register>>> outcomes = threads.invokeAll(Collections.nCopies(9, write));

@@ -106,7 +106,7 @@ class RestartPageTest extends RestartableNodeFixture {
                     }
                 },
                 "of-run-1");
-        String old = "[data-thread='" + thread.getId() + "']";
+        String old = "[data-thread='" + thread.threadId() + "']";
         thread.start();
         try {
             open("#/threads", old);
