@@ -88,7 +88,7 @@ public final class TableFileModes {
             }
             List<Map.Entry<Integer, List<String>>> modes = new ArrayList<>(namesByMode.entrySet());
             modes.sort(Comparator.comparingLong(mode -> characters(mode.getValue())));
-            int merged = modes.remove(modes.size() - 1).getKey();
+            int merged = modes.removeLast().getKey();
             Map<String, List<String>> listed = new TreeMap<>();
             long characters = 0;
             for (Map.Entry<Integer, List<String>> mode : modes) {

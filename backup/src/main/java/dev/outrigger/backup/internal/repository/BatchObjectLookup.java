@@ -89,9 +89,7 @@ final class BatchObjectLookup {
         List<StoredObject> found = new ArrayList<>();
         try {
             store.forEachReadableOnPage(
-                    commonPrefix(first, run.get(run.size() - 1).value()),
-                    first.substring(0, first.length() - 1),
-                    object -> {
+                    commonPrefix(first, run.getLast().value()), first.substring(0, first.length() - 1), object -> {
                         if (wanted.remove(object.name())) {
                             found.add(object);
                         }

@@ -83,8 +83,7 @@ final class MultiPrefixListing {
 
     private static String commonBeginning(List<String> sorted) {
         String first = sorted.get(0);
-        int mismatch = Arrays.mismatch(
-                first.toCharArray(), sorted.get(sorted.size() - 1).toCharArray());
+        int mismatch = Arrays.mismatch(first.toCharArray(), sorted.getLast().toCharArray());
         return mismatch < 0 ? first : first.substring(0, mismatch);
     }
 

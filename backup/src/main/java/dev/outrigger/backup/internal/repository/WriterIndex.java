@@ -36,7 +36,7 @@ public final class WriterIndex {
 
     /** Returns the number that follows the {@linkplain #entries(WriterName) entries} of a writer. */
     public static long next(List<WriterIndexEntry> entries) throws IOException {
-        long last = entries.isEmpty() ? 0 : entries.get(entries.size() - 1).sequence();
+        long last = entries.isEmpty() ? 0 : entries.getLast().sequence();
         if (last >= BackupOrigin.MAX_SEQUENCE) {
             throw new ExplainedException("The index of this writer has reached its last sequence number, " + last
                     + ". Back up to another location.");

@@ -64,12 +64,8 @@ public final class PartBuffers {
 
     /** Returns the size of all parts but the last. */
     static long partBytes(long maxBytes, int maxParts) {
-        long needed = divideRoundingUp(maxBytes, maxParts);
-        return Math.max(MIN_PART_BYTES, divideRoundingUp(needed, UNIT_BYTES) * UNIT_BYTES);
-    }
-
-    private static long divideRoundingUp(long number, long divisor) {
-        return (number + divisor - 1) / divisor;
+        long needed = Math.ceilDiv(maxBytes, maxParts);
+        return Math.max(MIN_PART_BYTES, Math.ceilDiv(needed, UNIT_BYTES) * UNIT_BYTES);
     }
 
     private synchronized boolean reserve(long bytes) {

@@ -158,7 +158,7 @@ public final class BackupTool {
         line.getCommandSpec().usageMessage().exitCodeList(codes);
         List<CommandLine> named =
                 line.parseArgs(arguments.toArray(String[]::new)).asCommandLineList();
-        return named.get(named.size() - 1);
+        return named.getLast();
     }
 
     /** Describes a usage error. Does not quote what follows an unknown option, because it may be a key. */

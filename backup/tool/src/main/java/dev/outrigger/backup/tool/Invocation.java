@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.context.OutageTracker;
-import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -100,13 +99,12 @@ record Invocation(
         }
     }
 
-    @SuppressWarnings("SystemConsoleNull") // Only JDK 22 to 24 always return a console.
+    @SuppressWarnings("SystemConsoleNull") // Java 25 has no console without a terminal.
     private static boolean errorsGoToTerminal() {
         try {
             return Files.readSymbolicLink(PROCESS.resolve("fd/2")).toString().matches("/dev/(pts/|tty|console).*");
         } catch (IOException | UnsupportedOperationException e) {
-            Console console = System.console();
-            return console != null && console.isTerminal();
+            return System.console() != null;
         }
     }
 }

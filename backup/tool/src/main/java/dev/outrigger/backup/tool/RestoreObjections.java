@@ -78,9 +78,7 @@ final class RestoreObjections {
 
     private Doubt doubt(WriterHistoryEntry backup) {
         return losses.doubt(
-                backup.sequence(),
-                backup.stamp(),
-                history.backups().get(history.backups().size() - 1).sequence());
+                backup.sequence(), backup.stamp(), history.backups().getLast().sequence());
     }
 
     /** Objects if two nodes have used the writer's name. If the newest backup shows that, any older one could come from the wrong node too. */

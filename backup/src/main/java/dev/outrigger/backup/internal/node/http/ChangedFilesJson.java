@@ -81,7 +81,7 @@ final class ChangedFilesJson {
             Optional<ChangeRecord> content = changes.read(writer, listed.name());
             records.add(json -> write(json, listed, version, content));
         }
-        String next = rest.size() > page.size() ? page.get(page.size() - 1).file() : null;
+        String next = rest.size() > page.size() ? page.getLast().file() : null;
         return JsonWriter.object(json ->
                 json.array("records", array -> records.forEach(array::element)).field("next", next));
     }

@@ -104,7 +104,7 @@ record RecurringJob(String type, String name, Location location, int failures, O
             return Optional.empty();
         }
         Task newest = failed.get(0);
-        Instant since = endOf(failed.get(failed.size() - 1));
+        Instant since = endOf(failed.getLast());
         boolean lasts = (isOutage.test(newest) && hasWaitedLong(newest))
                 || Duration.between(since, endOf(newest)).compareTo(MAX_OUTAGE) >= 0;
         if (!lasts

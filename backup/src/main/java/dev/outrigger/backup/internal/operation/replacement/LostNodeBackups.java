@@ -43,9 +43,7 @@ final class LostNodeBackups {
     }
 
     Doubt doubt(BackupEntry backup) {
-        long oldest = newestFirst.isEmpty()
-                ? 0
-                : newestFirst.get(newestFirst.size() - 1).sequence();
+        long oldest = newestFirst.isEmpty() ? 0 : newestFirst.getLast().sequence();
         return losses.doubt(backup.sequence(), backup.stamp(), oldest);
     }
 

@@ -123,7 +123,7 @@ final class ScannedBackups {
                         tracker.state().lastBeforeNotice(location).stream(), lastOf(foreign, unreadable).stream())
                 .reduce((first, last) -> mayBeReverted ? Math.max(first, last) : first);
         if (foreign.isEmpty()) {
-            BackupId newest = unreadable.get(unreadable.size() - 1).id();
+            BackupId newest = unreadable.getLast().id();
             return new NoticeCause(location, newest, Instant.EPOCH, true, LostNodeTables.NONE, lastBefore);
         }
         BackupEntry newest = foreign.get(0);

@@ -60,7 +60,7 @@ final class BasePieceIndex implements Closeable {
         limit.take(needed, shard, control);
         taken = needed;
         long[] entries = new long[needed];
-        marks = new long[(needed + LINES_PER_MARK - 1) / LINES_PER_MARK];
+        marks = new long[Math.ceilDiv(needed, LINES_PER_MARK)];
         int count = 0;
         for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
             if (count < needed) {
@@ -101,7 +101,7 @@ final class BasePieceIndex implements Closeable {
     /** Returns a few consecutive lines, counted from 0. The end is exclusive, and at most the {@link #size}. */
     List<Piece> lines(int from, int to) throws IOException {
         long begin = marks[from / LINES_PER_MARK];
-        int nextMark = (to + LINES_PER_MARK - 1) / LINES_PER_MARK;
+        int nextMark = Math.ceilDiv(to, LINES_PER_MARK);
         long end = nextMark < marks.length ? marks[nextMark] : lines.length();
         return Arrays.stream(new String(lines.read(begin, (int) (end - begin)), US_ASCII).split("\n", -1))
                 .skip(from % LINES_PER_MARK)

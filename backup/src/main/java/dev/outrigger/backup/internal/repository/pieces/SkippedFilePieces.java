@@ -51,7 +51,7 @@ final class SkippedFilePieces {
      * @return false if the base lacks a line, or the store a piece
      */
     boolean tryCopy(int firstLine, long rawBytes, int maxPieceBytes, Receiver receiver) throws IOException {
-        long end = firstLine + (rawBytes + maxPieceBytes - 1) / maxPieceBytes;
+        long end = firstLine + Math.ceilDiv(rawBytes, maxPieceBytes);
         if (end > base.size()) {
             return false;
         }

@@ -94,7 +94,7 @@ public record KeepRecord(
         if (generations.isEmpty()) {
             return new Generation(new KeepRecordName(writer.encoded(), policy.rule(), 0), new byte[0]);
         }
-        KeepRecordName name = generations.get(generations.size() - 1);
+        KeepRecordName name = generations.getLast();
         try {
             return new Generation(
                     name,

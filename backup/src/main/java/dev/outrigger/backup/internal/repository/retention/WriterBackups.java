@@ -163,7 +163,7 @@ public final class WriterBackups {
                     .ifPresentOrElse(backups::add, () -> unused.add(each));
         }
         if (!listed.isEmpty()) {
-            unused.remove(listed.get(listed.size() - 1)); // The next backup needs a greater number.
+            unused.remove(listed.getLast()); // The next backup needs a greater number.
         }
         readChanges(); // After the manifests, since a backup writes its change records before it commits.
         return known();

@@ -58,7 +58,7 @@ final class TarHeaderReader {
             throw new CorruptArchiveException(
                     "the archive has a tar header of " + length + " bytes, more than the limit of " + MAX_TEXT_BYTES);
         }
-        int blocks = (int) ((length + TarHeader.BYTES - 1) / TarHeader.BYTES);
+        int blocks = (int) Math.ceilDiv(length, TarHeader.BYTES);
         byte[] text = readExactly(blocks * TarHeader.BYTES);
         checkText(header.kind(), text, (int) length);
         byte[] own = readExactly(TarHeader.BYTES);
