@@ -69,6 +69,8 @@
         <!-- exec:java visits every module; all but the example that was asked for skip it, and even a skipped one wants a class. -->
         <exec.skip>true</exec.skip>
         <exec.mainClass>none</exec.mainClass>
+        <!-- The same for exec:exec, which starts the Cassandra host. -->
+        <exec.executable>none</exec.executable>
 
         <!-- Most tests wait more than they compute: two JVMs run the test classes of a module. -->
         <forkCount>2</forkCount>
@@ -88,6 +90,7 @@
         <netty.version>4.2.22.Final</netty.version>
         <picocli.version>4.7.7</picocli.version>
         <progressbar.version>0.10.2</progressbar.version>
+        <!-- The newest that includes ratis-metrics-default. -->
         <ratis.version>3.3.0</ratis.version>
         <rocksdb.version>11.14.0</rocksdb.version>
         <prometheus-metrics.version>1.10.0</prometheus-metrics.version>

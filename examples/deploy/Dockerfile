@@ -19,5 +19,5 @@ VOLUME /data
 EXPOSE 6000 8080
 # The JVM is process 1, so that it receives the signal to stop. RESP has no password, and the sidecar has none without OUTRIGGER_TOKEN_FILE: do not
 # publish the ports to a network that you do not trust.
-ENTRYPOINT ["java", "-XX:MaxRAMPercentage=50", "-cp", "/kv-node/*", "dev.outrigger.example.kv.KvNode", \
-    "--data=/data", "--address=0.0.0.0", "--ops-address=0.0.0.0", "--insecure"]
+ENTRYPOINT ["java", "--enable-native-access=ALL-UNNAMED", "-XX:MaxRAMPercentage=50", "-cp", "/kv-node/*", \
+    "dev.outrigger.example.kv.KvNode", "--data=/data", "--address=0.0.0.0", "--ops-address=0.0.0.0", "--insecure"]

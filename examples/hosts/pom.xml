@@ -54,6 +54,7 @@
         <!-- exec:java visits every module; a host says false, and names its class. -->
         <exec.skip>true</exec.skip>
         <exec.mainClass>none</exec.mainClass>
+        <exec.executable>none</exec.executable>
 
         <!-- The tests look at what is left in memory. Softly referenced objects, such as those in caches of the JDK, are to be gone by then. -->
         <argLine>--enable-native-access=ALL-UNNAMED -XX:SoftRefLRUPolicyMSPerMB=0</argLine>

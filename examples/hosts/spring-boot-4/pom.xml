@@ -19,6 +19,7 @@
     <description>A service on Spring Boot 4 with the sidecar in its process</description>
 
     <properties>
+        <java.version>25</java.version>
         <maven.deploy.skip>true</maven.deploy.skip>
         <maven.install.skip>true</maven.install.skip>
         <exec.mainClass>dev.outrigger.example.hosts.SpringBootService</exec.mainClass>

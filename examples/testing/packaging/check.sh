@@ -21,12 +21,15 @@ END
 (cd "$project" && maven package)
 if find "$project/target/dependency" -type f ! -name '*.jar' | grep .; then fail "a dependency is no jar: Gradle cannot shade it or put it on the module path"; fi
 
-run plain epoll java -jar "$project/target/plain.jar"
-run minimized epoll java -jar "$project/target/minimized.jar"
-run partial epoll java --class-path "$project/target/partial.jar:$project/target/dependency/*" com.example.node.LogStore
-run relocated NIO java -jar "$project/target/relocated.jar"
+# With the options for native access that the manual gives.
+native=--enable-native-access=ALL-UNNAMED
+run plain epoll java "$native" -jar "$project/target/plain.jar"
+run minimized epoll java "$native" -jar "$project/target/minimized.jar"
+run partial epoll java "$native" --class-path "$project/target/partial.jar:$project/target/dependency/*" com.example.node.LogStore
+run relocated NIO java "$native" -jar "$project/target/relocated.jar"
 
-module=(--module-path "$project/target/node-1.0.jar:$project/target/dependency" --module com.example.node/com.example.node.LogStore)
+module=("--enable-native-access=io.netty.common,com.github.luben.zstd_jni"
+    --module-path "$project/target/node-1.0.jar:$project/target/dependency" --module com.example.node/com.example.node.LogStore)
 run module NIO java "${module[@]}"
 run all-modules epoll java --add-modules ALL-MODULE-PATH "${module[@]}"
 

@@ -14,7 +14,7 @@ trap 'wineserver --kill || true; finish' EXIT
 drive=$WINEPREFIX/drive_c
 clone='My Projects/jürgen'
 address=http://127.0.0.1:8080
-java=(wine "$work/jdk/Library/lib/jvm/bin/java.exe" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC)
+java=(wine "$work/jdk/Library/lib/jvm/bin/java.exe" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED)
 tests=(-pl 'netty-http/agent,backup/tool' -am '-Dtest=*OnWindowsTest,ParallelFileSyncTest,KeystoreTest,RunFileTest')
 
 about_maven() { mvn --batch-mode --version 2>&1 | sed -n "s/.*$1\([^ ]*\).*/\1/p"; }
@@ -24,13 +24,13 @@ maven_version=$(about_maven 'Apache Maven ')
 passed() { echo "[${SECONDS}s] under Wine: $*"; }
 
 # windows_maven DIRECTORY ARGUMENT...: starts Maven as mvn.cmd does, which Wine's cmd cannot run.
-# cmd opens the log, because Maven's Jansi crashes on a stream that Linux has opened.
+# cmd opens the log, so that Maven writes to a stream of Windows, and not to one that Linux has opened.
 windows_maven() (
     home=$work/apache-maven-$maven_version
     launcher=("$home"/boot/plexus-classworlds-*.jar)
     cd "$1"
     wine cmd /c "$(winepath --windows "${java[1]}")" "${java[@]:2}" -classpath "Z:${launcher[0]}" \
-        "-Dclassworlds.conf=Z:$home/bin/m2.conf" "-Dmaven.home=Z:$home" "-Dlibrary.jansi.path=Z:$home/lib/jansi-native" \
+        "-Dclassworlds.conf=Z:$home/bin/m2.conf" "-Dmaven.home=Z:$home" \
         "-Dmaven.multiModuleProjectDirectory=$(winepath --windows "$1")" org.codehaus.plexus.classworlds.launcher.Launcher \
         --batch-mode --offline "-Dmaven.repo.local=Z:$repository" --global-settings "Z:$(about_maven 'Maven home: ')/conf/settings.xml" \
         "${@:2}" ">$(winepath --windows "$work/node.log")" '2>&1' >/dev/null 2>&1
@@ -70,7 +70,7 @@ prepare() {
     git ls-files -z --cached --others --exclude-standard | tar --create --null --ignore-failed-read --files-from - |
         tar --extract --directory "$drive/$clone"
     link_repository
-    # Debian's Maven lacks the native code for Windows.
+    # The Maven of a Linux distribution may lack the native code for Windows.
     maven --non-recursive dependency:copy "-Dartifact=org.apache.maven:apache-maven:$maven_version:zip:bin" "-DoutputDirectory=$work"
     unzip -q "$work"/apache-maven-*.zip -d "$work"
     # These builds also download all that Maven needs under Wine.
