@@ -50,7 +50,8 @@
     </modules>
 
     <properties>
-        <maven.compiler.release>25</maven.compiler.release>
+        <java.release>25</java.release>
+        <maven.compiler.release>${java.release}</maven.compiler.release>
         <!-- For the sidecar and the agent, which run in the JVM of their host: Cassandra 5.0 runs on no later Java. -->
         <sidecar.release>17</sidecar.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

@@ -15,6 +15,9 @@ drive=$WINEPREFIX/drive_c
 clone='My Projects/jürgen'
 address=http://127.0.0.1:8080
 java=(wine "$work/jdk/Library/lib/jvm/bin/java.exe" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED)
+# The newest JDK for Windows that this script can install. It is older than the build requires, so everything is compiled for it.
+jdk=24
+for_this_jdk=("-Djava.release=$jdk" -Denforcer.skip)
 tests=(-pl 'netty-http/agent,backup/tool' -am '-Dtest=*OnWindowsTest,ParallelFileSyncTest,KeystoreTest,RunFileTest')
 
 about_maven() { mvn --batch-mode --version 2>&1 | sed -n "s/.*$1\([^ ]*\).*/\1/p"; }
@@ -33,7 +36,7 @@ windows_maven() (
         "-Dclassworlds.conf=Z:$home/bin/m2.conf" "-Dmaven.home=Z:$home" \
         "-Dmaven.multiModuleProjectDirectory=$(winepath --windows "$1")" org.codehaus.plexus.classworlds.launcher.Launcher \
         --batch-mode --offline "-Dmaven.repo.local=Z:$repository" --global-settings "Z:$(about_maven 'Maven home: ')/conf/settings.xml" \
-        "${@:2}" ">$(winepath --windows "$work/node.log")" '2>&1' >/dev/null 2>&1
+        "${for_this_jdk[@]}" "${@:2}" ">$(winepath --windows "$work/node.log")" '2>&1' >/dev/null 2>&1
 )
 
 # start COMMAND...: starts a program, and waits until its sidecar is ready. Maven may have to compile first.
@@ -63,7 +66,7 @@ prepare() {
     for port in 6000 8080; do
         if (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then fail "port $port is taken: the quick start needs it"; fi
     done
-    micromamba create --quiet --yes --prefix "$work/jdk" --platform win-64 --override-channels --channel conda-forge openjdk=25
+    micromamba create --quiet --yes --prefix "$work/jdk" --platform win-64 --override-channels --channel conda-forge "openjdk=$jdk"
     cp "$work"/jdk/{msvcp140,vcruntime140,vcruntime140_1}.dll "$work/jdk/Library/lib/jvm/bin"
     wineboot --init
     mkdir -p "$drive/$clone"
@@ -74,8 +77,8 @@ prepare() {
     maven --non-recursive dependency:copy "-Dartifact=org.apache.maven:apache-maven:$maven_version:zip:bin" "-DoutputDirectory=$work"
     unzip -q "$work"/apache-maven-*.zip -d "$work"
     # These builds also download all that Maven needs under Wine.
-    maven -Dmaven.compiler.useIncrementalCompilation=false -Dexec.skip compile exec:java
-    maven -Dmaven.compiler.useIncrementalCompilation=false "${tests[@]}" package
+    maven "${for_this_jdk[@]}" -Dexec.skip clean compile exec:java
+    maven "${for_this_jdk[@]}" -Dmaven.compiler.useIncrementalCompilation=false "${tests[@]}" package
     cp netty-http/agent/target/outrigger-agent.jar backup/tool/target/outrigger-backup-tool.jar "$drive"
     ln -s "$PWD" "$WINEPREFIX/dosdevices/p:"
 }
@@ -118,7 +121,7 @@ tool() {
 agent() {
     local options
     echo 'class Idle { public static void main(String[] none) throws Exception { Thread.currentThread().join(); } }' >"$drive/Idle.java"
-    javac "$drive/Idle.java"
+    javac --release "$jdk" "$drive/Idle.java"
     printf '%s\r\n' 'rules:' '- pattern: java.lang<type=Runtime><>Uptime' '  name: idle_uptime' >"$drive/rules.yml"
     for options in 'port=8080,exporter-config=C:\rules.yml' '127.0.0.1:8080:C:\rules.yml'; do
         start on_drive "${java[@]}" "-javaagent:C:\\outrigger-agent.jar=$options" Idle
