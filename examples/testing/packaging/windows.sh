@@ -14,7 +14,8 @@ trap 'wineserver --kill || true; finish' EXIT
 drive=$WINEPREFIX/drive_c
 clone='My Projects/jürgen'
 address=http://127.0.0.1:8080
-java=(wine "$work/jdk/Library/lib/jvm/bin/java.exe" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED)
+# Wine cannot tell this JDK the number of processors, and it would warn each time that it asks.
+java=(wine "$work/jdk/Library/lib/jvm/bin/java.exe" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ActiveProcessorCount=2 --enable-native-access=ALL-UNNAMED)
 # The newest JDK for Windows that this script can install. It is older than the build requires, so everything is compiled for it.
 jdk=24
 for_this_jdk=("-Djava.release=$jdk" -Denforcer.skip)
@@ -68,6 +69,8 @@ prepare() {
     done
     micromamba create --quiet --yes --prefix "$work/jdk" --platform win-64 --override-channels --channel conda-forge "openjdk=$jdk"
     cp "$work"/jdk/{msvcp140,vcruntime140,vcruntime140_1}.dll "$work/jdk/Library/lib/jvm/bin"
+    # Wine 8 lacks this function, so the JDK would crash when Netty lists the network interfaces. The other has the same signature and a larger result.
+    LC_ALL=C sed --in-place s/GetAnycastIpAddressTable/GetUnicastIpAddressTable/ "$work/jdk/Library/lib/jvm/bin/net.dll"
     wineboot --init
     mkdir -p "$drive/$clone"
     git ls-files -z --cached --others --exclude-standard | tar --create --null --ignore-failed-read --files-from - |
