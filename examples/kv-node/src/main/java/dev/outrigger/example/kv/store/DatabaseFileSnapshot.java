@@ -85,7 +85,7 @@ final class DatabaseFileSnapshot {
                 FileChannel to = FileChannel.open(target.resolve(name), CREATE_NEW, WRITE)) {
             long done = 0;
             while (done < bytes) {
-                long moved = from.transferTo(done, bytes - done, to);
+                long moved = to.transferFrom(from, done, bytes - done); // transferTo fails under Wine.
                 if (moved == 0) {
                     throw new EOFException(name + " is shorter than it was");
                 }
