@@ -57,7 +57,7 @@ class SettingsReferenceTest {
         Map<String, String> tested = Pattern.compile("-D([\\w.-]+)=(\\S+)")
                 .matcher(script.replaceFirst("(?s).*?\nlowest_versions=\\(([^)]*)\\).*", "$1"))
                 .results()
-                .filter(version -> !version.group(1).equals("logback.version")) // Only tests use it.
+                .filter(version -> !version.group(1).matches("(logback|s3proxy)\\.version")) // Only tests use them.
                 .collect(Collectors.toMap(version -> version.group(1), version -> version.group(2)));
         Map<String, String> printed = settingRows("## Lowest versions", "### Lowest versions for backups").stream()
                 .map(row -> row.get(1).split("<!--|-->", -1))
