@@ -199,11 +199,11 @@ public final class Backups implements Extension, AutoCloseable {
                 .locations(JobServicesFactory::locationOf)
                 .clocks(settings.clock, settings.nanoTime)
                 .build();
-        this.partialRestore = new PartialRestoreStatus(queue, settings.clock);
         this.services =
                 JobServicesFactory.services(settings, stores, jobStores, queue, chosen, this::topology, () -> names);
         this.replacedTables = new ReplacedTableUpkeep(services.restore().setAside());
         this.topology = chosen.create(services, latest);
+        this.partialRestore = new PartialRestoreStatus(queue, settings.clock, topology.restores()::membersBehind);
         this.backups = new BackupService(services, topology.tableWriter());
         this.restores = new RestoreService(services, topology.restores());
         this.storedBackups = new StoredBackupService(services, restores, topology.testedShards());

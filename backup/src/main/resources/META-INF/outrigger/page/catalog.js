@@ -54,7 +54,7 @@ import { ago, bytes, dateTime } from './text.js';
  * @property {boolean} [paused]
  * @property {Policy[]} [policies]
  * @property {string | null} restored_at
- * @property {{ job_id: string, message: string }} [partial_restore]
+ * @property {{ job_id: string | null, message: string }} [partial_restore]
  * @property {string} [latest_failure]
  * @property {string} [latest_failure_at]
  * @property {string} [latest_failure_location]

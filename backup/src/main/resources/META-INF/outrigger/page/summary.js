@@ -50,8 +50,9 @@ export function replacementNotice(state) {
 /** @type {(state: State) => Element | undefined} */
 export const partialRestore = ({ backups: catalog }) =>
     catalog?.partial_restore && h('section', { id: 'partial-restore', class: 'callout warn', 'aria-labelledby': 'partial-restore-title' },
-        h('h2', { id: 'partial-restore-title' }, 'Tables are not restored'),
-        h('p', {}, catalog.partial_restore.message, ' ', h('a', { href: `#/job/${catalog.partial_restore.job_id}` }, 'Show the job')));
+        h('h2', { id: 'partial-restore-title' }, catalog.partial_restore.job_id ? 'Tables are not restored' : 'Members are behind in a restore'),
+        h('p', {}, catalog.partial_restore.message, ' ',
+            catalog.partial_restore.job_id && h('a', { href: `#/job/${catalog.partial_restore.job_id}` }, 'Show the job')));
 
 /** @type {(backup: import('./catalog.js').Suggestion, catalog?: Catalog) => Element} */
 const suggestion = (backup, catalog) =>

@@ -182,8 +182,7 @@ class ClusterRestoreDuringBackupTest {
 
         assertThat(await().until(() -> n1.job(backup), job -> job.longValue("waits") > 0)
                         .string("last_error"))
-                .contains("not yet in place", "n2", "start it or remove it")
-                .doesNotContain("cancel");
+                .contains("not finished on", "n2", "start it or remove it", "cancel the restore's job on member n3");
     }
 
     @Test

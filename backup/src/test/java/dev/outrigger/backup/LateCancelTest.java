@@ -142,8 +142,16 @@ class LateCancelTest {
                     coordinator.post("/restore", backupRequest("b1", OVERWRITE + ",\"table_names\":[\"upper\"]")));
             try {
                 StoreHooks.awaitLatch(committing);
+                Awaitility.await()
+                        .until(() -> new RestorePlans(cluster.plans)
+                                .list()
+                                .plans()
+                                .getFirst()
+                                .outcome()
+                                .getFirst()
+                                .isLive());
                 coordinator.post("/jobs/" + job + "/cancel", "");
-                Awaitility.await().until(() -> hasEnded(coordinator.job(job)));
+                new StuckRestore(cluster).awaitEnd(job);
             } finally {
                 release.countDown();
             }

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * A test host whose tables are plain files.
@@ -46,6 +47,7 @@ public final class TestTables implements BackupSource, RestoreTarget {
     private volatile StepListener listener = StepListener.NONE;
     private volatile long usableBytes = Long.MAX_VALUE;
     private volatile boolean rehearsing;
+    private volatile Consumer<StagedTable> validator = staged -> {};
 
     /** Stores the tables below a directory, which may contain tables already. */
     public TestTables(Path root) {
@@ -55,6 +57,11 @@ public final class TestTables implements BackupSource, RestoreTarget {
     /** Notifies a listener of each later call, and of the steps within. */
     public void setListener(StepListener steps) {
         this.listener = steps;
+    }
+
+    /** Shows staged tables to a validator, which refuses them by throwing. */
+    public void setValidator(Consumer<StagedTable> check) {
+        this.validator = check;
     }
 
     /** Sets the available space. */
@@ -171,6 +178,11 @@ public final class TestTables implements BackupSource, RestoreTarget {
             }
             return rehearsing ? Optional.of(fingerprints) : Optional.empty();
         });
+    }
+
+    @Override
+    public void validate(StagedTable staged) {
+        validator.accept(staged);
     }
 
     @Override

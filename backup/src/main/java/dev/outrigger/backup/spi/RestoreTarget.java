@@ -9,7 +9,8 @@ import java.util.Set;
  * Receives restored tables. Implemented by the host.
  *
  * <pre>
- *   stage … stage ──► commit ────► drop
+ *   stage … stage ──► validate ──► commit ──► drop
+ *        │                └────────────┴────► abort
  *        ├──────────► rehearse ──► abort
  *        └──────────► abort
  * </pre>
@@ -62,9 +63,20 @@ public interface RestoreTarget {
     Path stage(RestoreId restore, TableName table, int shard) throws Exception;
 
     /**
+     * Checks that the engine can use the staged files, and refuses them otherwise. The default accepts all files. Called
+     * before {@link #commit}, while the node serves the old table, so this method must change neither that table nor the
+     * staged files. In a cluster, each member checks its own shards before the members decide to switch.
+     *
+     * @throws Exception to refuse the files. The table then fails, and stays as it was on all members. The message goes
+     *     to the log
+     */
+    default void validate(StagedTable staged) throws Exception {}
+
+    /**
      * Puts a table in place, completely and atomically: at any time, even after a crash, there is either the old table
      * or the staged one. Does nothing if this restore has put this table in place before. In a cluster, the members
-     * have already decided that an existing table is replaced, and this method is called until it succeeds.
+     * have already decided that an existing table is replaced. This method is then called until it succeeds, until a
+     * later restore supersedes this one, or until the job is canceled while {@link #isInPlace} is false on all members.
      *
      * <p>On a single node, if this method throws anything but a {@link TableExistsException}, the library calls it once
      * more. If the second call throws too, the library asks {@link #isInPlace}. If that returns false, the table fails
@@ -80,6 +92,11 @@ public interface RestoreTarget {
      * Tells whether this restore has put this table in place, and nothing has replaced it since. Returns false if
      * {@link #commit} was never called. Once the answer is true, it must stay true after later writes to the table and
      * after a power failure. If this method throws, nothing is removed, and the job asks again in its next attempt.
+     *
+     * <p>In a cluster, false lets a canceled restore end, and {@link #abort} follows. So throw while a failed {@code commit}
+     * has switched only some shards, or may still take effect. The member then calls {@code commit} again. After such a
+     * cancellation, each member asks once a second until another restore has replaced the table. A member whose answer
+     * turns true is not ready, because it has other data than the rest.
      *
      * @throws Exception if this is unknown
      */

@@ -37,6 +37,12 @@ public enum BuiltInProblem {
             "the restore job in `/api/v1/jobs`.",
             "Wait until the restore has ended. If it fails, its job says why and what to do. After that, start the restore again."),
 
+    MEMBERS_BEHIND(
+            "members are behind in a restore",
+            "Members of the cluster fail or are slow to switch to a restored table, or have switched after the restore was canceled. They take no traffic, so that clients see no different data. The reason is `gate:restoring`.",
+            "the line `restore` of `/?verbose` or the status page of any member, which name the members, their error and the way out.",
+            "Wait for members that are still busy, and repair the others. If they cannot switch, cancel the job of the restore. If a member is still not ready then, restore a backup with the restore_mode overwrite."),
+
     PLANS_UNKNOWN(
             "the plans of restores have not been read yet",
             "A member of a cluster is not ready until it has read the host's plan store, because a restore may have replaced its tables meanwhile. The reason is `gate:restoring`, even if there has never been a restore.",

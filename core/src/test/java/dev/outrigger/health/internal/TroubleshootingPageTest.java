@@ -21,6 +21,7 @@ class TroubleshootingPageTest {
     private static final EnumSet<BuiltInProblem> OF_BACKUPS = EnumSet.of(
             BuiltInProblem.PAUSE,
             BuiltInProblem.RESTORING,
+            BuiltInProblem.MEMBERS_BEHIND,
             BuiltInProblem.PLANS_UNKNOWN,
             BuiltInProblem.CLOSED_TABLES,
             BuiltInProblem.RESTORE_WAIT);

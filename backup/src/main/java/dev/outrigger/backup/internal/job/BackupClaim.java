@@ -136,7 +136,7 @@ public record BackupClaim(
 
     /** Tells whether a restore may have replaced a table of the backup. */
     boolean mayBeChangedBy(RestorePlan plan) {
-        return shared(plan).anyMatch(table -> table.state() == TableState.STAGED || table.state() == TableState.LIVE);
+        return shared(plan).anyMatch(table -> table.state() == TableState.STAGED || table.mayBeInPlace());
     }
 
     /** Names the job for people. */

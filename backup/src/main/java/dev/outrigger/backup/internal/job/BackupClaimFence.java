@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.RestoreFence;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
+import dev.outrigger.backup.internal.operation.restore.SwitchAdvice;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.task.Task;
@@ -108,18 +109,19 @@ final class BackupClaimFence implements RestoreFence {
                 : "It begins by itself after that restore.";
     }
 
-    /** Says how an operator ends the wait. A cancellation does not take back a table to which the cluster has switched. */
+    /** Says how an operator ends the wait. */
     String wayOut() {
-        String late = wait.map(Wait::restore).filter(plan -> !plan.isLocal()).stream()
+        Optional<RestorePlan> ofCluster = wait.map(Wait::restore).filter(plan -> !plan.isLocal());
+        String behind = ofCluster.stream()
                 .flatMap(plan -> plan.tables().stream())
-                .flatMap(table -> table.pendingSwaps().stream())
+                .flatMap(table -> table.membersBehind().stream())
                 .map(NodeAddress::value)
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return late.isEmpty()
-                ? "If the restore cannot finish, cancel it."
-                : "A restored table is not yet in place on " + late
-                        + ". If such a member is down, start it or remove it from the cluster.";
+        return ofCluster
+                .flatMap(SwitchAdvice::of)
+                .map(advice -> "That restore is not finished on " + behind + ". " + advice)
+                .orElse("If the restore cannot finish, cancel it.");
     }
 
     /** Prepares the wait of an attempt that was stopped, and names the restore. Empty if the backup must be discarded instead. */

@@ -228,7 +228,7 @@ public final class BackupRestoreOrder {
 
     private List<RestorePlan> unfinished(RestorePlans.Listing found) {
         return found.plans().stream()
-                .filter(plan -> !plan.isDraft() && !(plan.isLocal() && hasEnded(plan)))
+                .filter(plan -> plan.isInForce() && !(plan.isLocal() && hasEnded(plan)))
                 .toList();
     }
 
@@ -312,6 +312,11 @@ public final class BackupRestoreOrder {
     /** Follows the progress of a cluster's restores. Called with each listing of the plans. */
     public void observe(RestorePlans.Listing found) {
         progress.observeAll(unfinished(found));
+    }
+
+    /** Tells whether a restore makes no {@linkplain RestoreProgress progress}. Does not block. */
+    public boolean isStalled(RestoreId restore) {
+        return progress.isStalled(restore);
     }
 
     /** Follows the restore of a single node. Called before and after it replaces a table, so that a backup that has passed it stops in time. */

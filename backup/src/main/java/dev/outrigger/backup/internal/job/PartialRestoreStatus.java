@@ -13,11 +13,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Tells of a restore that has brought back only some of its tables. It does so until later restores have brought back the others, and at most
  * for a day, since the operator may do without them. Never changes the health of the node. The records of jobs are the source, so a restart
- * changes nothing. Safe for use by many threads, and does not block.
+ * changes nothing. Members of a cluster that are stuck in a restore come first. Safe for use by many threads, and does not block.
  */
 public final class PartialRestoreStatus {
 
@@ -27,6 +28,7 @@ public final class PartialRestoreStatus {
 
     private final TaskQueue queue;
     private final InstantSource clock;
+    private final Supplier<Optional<String>> membersBehind;
 
     /** Spares parsing the results at each request. */
     private volatile Known known = new Known(List.of(), Optional.empty());
@@ -34,24 +36,35 @@ public final class PartialRestoreStatus {
     /**
      * A restore of which tables are still missing.
      *
+     * @param job empty if the notice is about members, since every member shows that and only one has the job
      * @param message names those tables, and says what to do
      */
-    public record Notice(TaskId job, String message) {}
+    public record Notice(Optional<TaskId> job, String message) {}
 
     private record Known(List<TaskId> jobs, Optional<Notice> notice) {}
 
-    public PartialRestoreStatus(TaskQueue queue, InstantSource clock) {
+    /** @param membersBehind describes the members that are stuck in a restore, if there are any */
+    public PartialRestoreStatus(TaskQueue queue, InstantSource clock, Supplier<Optional<String>> membersBehind) {
+        this.membersBehind = membersBehind;
         this.queue = queue;
         this.clock = clock;
     }
 
     /** Returns what the status says in place of "All is well". */
     public Optional<String> headline() {
-        return notice().map(any -> "A restore has partly failed");
+        return notice().map(notice ->
+                notice.job().isPresent() ? "A restore has partly failed" : "Members are behind in a restore");
     }
 
     /** Returns the newest such restore. */
     public Optional<Notice> notice() {
+        return membersBehind
+                .get()
+                .map(message -> new Notice(Optional.empty(), message))
+                .or(this::ofJobs);
+    }
+
+    private Optional<Notice> ofJobs() {
         Instant oldest = clock.instant().minus(MAX_AGE);
         List<Task> restores = queue.tasks(RestoreTask.TYPE)
                 .filter(job ->
@@ -74,7 +87,7 @@ public final class PartialRestoreStatus {
                     .filter(name -> !restored.contains(name))
                     .toList();
             if (!missing.isEmpty()) {
-                return Optional.of(new Notice(job.id(), describe(job.id(), missing)));
+                return Optional.of(new Notice(Optional.of(job.id()), describe(job.id(), missing)));
             }
             restored.addAll(namesOf(tables, "completed"));
         }

@@ -24,6 +24,7 @@ public final class RestoreReadinessGate {
     private final Map<RestoreId, MissingTables> missingTables = new HashMap<>(); // guarded by this
 
     private BooleanSupplier mayHaveLostData = () -> true; // guarded by this
+    private BuiltInProblem problem = BuiltInProblem.RESTORING; // guarded by this
 
     public RestoreReadinessGate() {
         gate.open();
@@ -52,6 +53,12 @@ public final class RestoreReadinessGate {
 
     /** Replaces the missing tables of all restores. */
     public synchronized void replaceAll(Map<RestoreId, MissingTables> tables) {
+        replaceAll(tables, false);
+    }
+
+    /** @param areMembersBehind whether members of the cluster fail or are slow to switch to a restored table */
+    public synchronized void replaceAll(Map<RestoreId, MissingTables> tables, boolean areMembersBehind) {
+        problem = areMembersBehind ? BuiltInProblem.MEMBERS_BEHIND : BuiltInProblem.RESTORING;
         missingTables.clear();
         missingTables.putAll(tables);
         updateGate();
@@ -87,7 +94,8 @@ public final class RestoreReadinessGate {
         if (names.isEmpty() || (canServe && !mayHaveLostData.getAsBoolean())) {
             gate.open();
         } else {
-            gate.close("being restored: " + String.join(", ", names), BuiltInProblem.RESTORING);
+            String state = problem == BuiltInProblem.RESTORING ? "being restored" : problem.label();
+            gate.close(state + ": " + String.join(", ", names), problem);
         }
     }
 }

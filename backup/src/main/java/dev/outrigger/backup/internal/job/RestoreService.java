@@ -48,6 +48,11 @@ public final class RestoreService {
         /** Stores a plan, and returns the job that runs or follows it. */
         Task submit(RestorePlan plan) throws IOException, RejectedRequestException;
 
+        /** Says which members are stuck with other data than a restore has decided on, why, and what to do. Does not block. */
+        default Optional<String> membersBehind() {
+            return Optional.empty();
+        }
+
         /** Says in sentences which members a restore would wait for, and why; empty if there are none. */
         default Optional<String> whyWait(RestorePlan plan) throws IOException {
             return Optional.empty();
@@ -199,7 +204,7 @@ public final class RestoreService {
 
     boolean isPlanned(RestoreId restore) {
         try {
-            return services.restore().plans().read(restore).isPresent();
+            return services.plans().isUnfinished(restore);
         } catch (IOException e) {
             LOG.warn("The plan of restore {} cannot be read now", restore, e);
             return true;

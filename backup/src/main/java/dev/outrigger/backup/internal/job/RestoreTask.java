@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.result.RestoreResult;
 import dev.outrigger.backup.internal.job.result.TableResults;
 import dev.outrigger.backup.internal.operation.create.BackupReference;
+import dev.outrigger.backup.internal.operation.restore.PlannedTable;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
@@ -117,6 +118,16 @@ public abstract class RestoreTask extends JobAttempt {
                 + (claim.member().isPresent() ? " to that member." : ".");
     }
 
+    /** Returns the outcome of each table of a plan whose tables are settled. */
+    protected List<TableRestoreOutcome> outcomeOf(RestorePlan plan) {
+        return plan.outcome();
+    }
+
+    /** Records the outcome of a plan whose tables are settled, and returns it. */
+    protected final TaskResult end(RestorePlan plan) throws IOException, TaskFailure {
+        return end(plan, outcomeOf(plan));
+    }
+
     /** Records the outcome, and returns it. */
     protected final TaskResult end(RestorePlan plan, List<TableRestoreOutcome> tables) throws IOException, TaskFailure {
         RestoreResult result = new RestoreResult(
@@ -140,7 +151,11 @@ public abstract class RestoreTask extends JobAttempt {
         return completeOrFail(result);
     }
 
+    /** A live table with an error is not in place on all members, so the restore is partial. */
     protected static JobOutcome outcome(List<TableRestoreOutcome> tables) {
+        if (tables.stream().anyMatch(table -> table.isLive() && table.error().isPresent())) {
+            return JobOutcome.PARTIAL;
+        }
         return tables.isEmpty()
                 ? JobOutcome.COMPLETED
                 : JobOutcome.of(tables, table -> table.state() == TableState.FAILED);
@@ -155,7 +170,7 @@ public abstract class RestoreTask extends JobAttempt {
                         .map(TableRestoreOutcome::name)
                         .toList());
         services.protection().end(plan.location(), plan.backup(), restore, tables);
-        plans.remove(restore);
+        plans.end(plan);
     }
 
     /** A job ends as canceled only if it has changed no table. If the cancellation is too late for one, the job has a result. */
@@ -189,12 +204,11 @@ public abstract class RestoreTask extends JobAttempt {
             if (plan.isEmpty()) {
                 return Optional.of(savedResult());
             }
-            List<TableRestoreOutcome> tables = plan.get().outcome();
-            if (canceled && tables.stream().noneMatch(TableRestoreOutcome::isLive)) {
-                release(plan.get(), tables);
+            if (canceled && plan.get().tables().stream().noneMatch(PlannedTable::mayBeInPlace)) {
+                release(plan.get(), plan.get().outcome());
                 throw new JobStoppedException(JobStoppedException.Reason.CANCELED);
             }
-            return Optional.of(end(plan.get(), tables));
+            return Optional.of(end(plan.get()));
         } catch (IOException | RuntimeException | Error e) {
             if (!(e instanceof JobStoppedException) && control.isCanceled()) {
                 throw canceledTooLate(reason(e), e);

@@ -82,10 +82,11 @@ class BackupRestoreOrderTest {
                 "other",
                 RestoreMode.OVERWRITE,
                 new NodeAddress("n2"),
-                false,
+                RestorePlan.Phase.ACTIVE,
                 List.of(table),
                 Map.of(),
-                0);
+                0,
+                Set.of());
     }
 
     @Test

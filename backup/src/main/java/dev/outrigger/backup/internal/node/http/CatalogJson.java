@@ -17,6 +17,7 @@ import dev.outrigger.backup.internal.repository.SublocationsWithBackups;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.task.TaskId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +75,8 @@ final class CatalogJson {
     private static void writePartialRestore(JsonWriter json, PartialRestoreStatus.Notice notice) {
         json.object(
                 "partial_restore",
-                fields -> fields.field("job_id", notice.job().value()).field("message", notice.message()));
+                fields -> fields.field("job_id", notice.job().map(TaskId::value).orElse(null))
+                        .field("message", notice.message()));
     }
 
     private static void writePolicy(JsonWriter json, PolicyEffectsText policy) {

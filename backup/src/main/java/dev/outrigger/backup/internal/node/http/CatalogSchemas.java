@@ -76,8 +76,11 @@ final class CatalogSchemas {
                                 + " is none.")
                 .optional(
                         "partial_restore",
-                        JsonSchema.object().field("job_id", JsonSchema.string()).field("message", JsonSchema.string()),
-                        "Without location, a restore of the last 24 hours whose failed tables are not restored yet.")
+                        JsonSchema.object()
+                                .field("job_id", JsonSchema.string().nullable())
+                                .field("message", JsonSchema.string()),
+                        "Without location, a restore of the last 24 hours whose failed tables are not restored yet."
+                                + " Without a job_id, a restore in which members of the cluster are stuck.")
                 .optional("replacement", ReplacementRoutes.NOTICE, "Without location, the replacement notice, if any.");
     }
 

@@ -182,6 +182,9 @@ public final class MemberRestore {
                 recorder.recordAll();
                 throw e;
             }
+            if (!staged.containsAll(local) && !isAccepted(plan, table, local, metadata)) {
+                return;
+            }
             metadataCache.put(key, metadata);
         } catch (StoreException e) {
             backups.forget(plan.restore()::equals); // The next try may be hours later.
@@ -192,6 +195,28 @@ public final class MemberRestore {
                 plan, table); // A member of an earlier version sets the table live without another check.
         control.throwIfStopped();
         plans.update(key.restore(), current -> current.with(key.table(), planned -> planned.withStaged(self, local)));
+    }
+
+    /** Lets the host check the files that were downloaded, and fails the table if it refuses them. */
+    private boolean isAccepted(RestorePlan plan, PlannedTable table, Set<Integer> local, TableMetadata metadata)
+            throws Exception {
+        StagedTable staged = staged(plan, table, local, metadata, plan.replaces());
+        try {
+            context.target().validate(staged);
+            return true;
+        } catch (TableExistsException e) {
+            throw e;
+        } catch (Exception e) {
+            Interrupts.throwIfInterrupted(e);
+            String what = "The application refuses the files of table " + table.target() + ", which stays as it is";
+            fail(new Staging(plan.restore(), table.target()), explain(what, e), e);
+            return false;
+        }
+    }
+
+    /** Names the class of the host's exception. Its message may hold secrets, so only the log has that. */
+    private static String explain(String what, Exception ofHost) {
+        return TableException.explain(what + " (" + ofHost.getClass().getSimpleName() + ")", ofHost);
     }
 
     /** Copies the shards of a table from the manifest to a plan that lacks them. Otherwise those that are staged would count as all. */
@@ -404,27 +429,103 @@ public final class MemberRestore {
     /**
      * Puts a live table in place on the host, drops the table that it replaces, and records that in the plan. So the plan exists while the
      * host has files of the restore. Downloads staged shards again if they were lost. Does nothing if the table was put in place before,
-     * because a later restore may have replaced it.
+     * because a later restore may have replaced it. Must not run while this member stages or swaps the table for another restore.
      */
     public void swap(Staging key, JobControl control) throws Exception {
-        Optional<RestorePlan> plan = plans.read(key.restore());
-        Optional<PlannedTable> table = plan.flatMap(current -> current.table(key.table()));
-        if (table.filter(current -> current.hasPendingSwap(self)).isEmpty()) {
+        if (awaitingSwap(key).isEmpty()) {
             return;
         }
-        if (!isInPlace(plan.orElseThrow(), table.get())) {
-            if (!metadataCache.containsKey(key)) {
-                fetchLostShards(plan.get(), table.get(), control);
-            }
-            // Always allows replacement: the members decided that when the table went live.
-            commit(staged(plan.get(), table.get(), true));
-            control.log("table " + key.table() + " is in place here");
+        if (!findInPlace(key).orElse(false) && !commitLive(key, control)) {
+            return;
         }
         // The host of a cluster may have put the table in place when another member called it.
         context.knownFiles().forget(key.table());
-        context.target().drop(key.restore(), key.table());
+        try {
+            context.target().drop(key.restore(), key.table());
+        } catch (Exception e) {
+            Interrupts.throwIfInterrupted(e);
+            // The table is in place, so no backup or restore must wait for this. The end of the plan makes the files
+            // orphans.
+            LOG.warn(
+                    "Restore {}: the replaced files of table {} could not be removed yet",
+                    key.restore(),
+                    key.table(),
+                    e);
+        }
         plans.update(key.restore(), current -> current.with(key.table(), live -> live.withSwapped(self)));
         metadataCache.remove(key);
+    }
+
+    private Optional<RestorePlan> awaitingSwap(Staging key) throws IOException {
+        return plans.read(key.restore())
+                .filter(plan -> plan.table(key.table())
+                        .filter(table -> table.hasPendingSwap(self))
+                        .isPresent());
+    }
+
+    /** Returns the plan if this member may call {@code commit} now. */
+    private Optional<RestorePlan> awaitingCommit(Staging key) throws IOException {
+        // Listed first, because a successor is removed only after it has changed this plan.
+        List<RestorePlan> all = plans.list().plans();
+        return awaitingSwap(key)
+                .filter(plan -> !plan.isSuspended(key.table(), self, all))
+                .filter(plan ->
+                        !plan.table(key.table()).orElseThrow().progress(self).gaveUp());
+    }
+
+    /** Calls the host unless the plans forbid that. Tells whether the table is in place. */
+    private boolean commitLive(Staging key, JobControl control) throws Exception {
+        Optional<RestorePlan> plan = awaitingCommit(key);
+        if (plan.isPresent() && !metadataCache.containsKey(key)) {
+            fetchLostShards(plan.get(), plan.get().table(key.table()).orElseThrow(), control);
+            plan = awaitingCommit(key); // The download may have taken hours.
+        }
+        if (plan.isEmpty()) {
+            return false;
+        }
+        // Always allows replacement: the members decided that when the table went live.
+        StagedTable staged = staged(plan.get(), plan.get().table(key.table()).orElseThrow(), true);
+        try {
+            commit(staged);
+        } catch (JobStoppedException e) {
+            throw e;
+        } catch (Exception e) {
+            Interrupts.throwIfInterrupted(e);
+            throw new TableException(explain("The application could not put table " + key.table() + " in place", e), e);
+        }
+        control.log("table " + key.table() + " is in place here");
+        return true;
+    }
+
+    /**
+     * Gives up on a live table of a canceled restore if the host has its old table. Takes that back if the host has switched, or cannot
+     * tell. Must not run at the same time as {@link #swap}.
+     *
+     * @return whether the plan lets this member leave the table alone
+     */
+    public boolean giveUp(RestorePlan plan, PlannedTable table) throws IOException {
+        boolean hasOldTable = findInPlace(new Staging(plan.restore(), table.target()))
+                .filter(isInPlace -> !isInPlace)
+                .isPresent();
+        if (hasOldTable != table.progress(self).gaveUp()) {
+            plans.update(plan.restore(), now -> now.with(table.target(), live -> live.withGaveUp(self, hasOldTable)));
+        }
+        return hasOldTable;
+    }
+
+    /** Asks the host whether a table is in place; empty if it cannot tell, as in the middle of a switch of several shards. */
+    private Optional<Boolean> findInPlace(Staging key) throws IOException {
+        try {
+            return Optional.of(context.target().isInPlace(key.restore(), key.table()));
+        } catch (Exception e) {
+            Interrupts.throwIfInterrupted(e);
+            LOG.debug(
+                    "Restore {}: the application cannot tell whether table {} is in place",
+                    key.restore(),
+                    key.table(),
+                    e);
+            return Optional.empty();
+        }
     }
 
     private void commit(StagedTable staged) throws Exception {
@@ -441,8 +542,12 @@ public final class MemberRestore {
     }
 
     private StagedTable staged(RestorePlan plan, PlannedTable table, boolean replaces) throws Exception {
-        Set<Integer> local = table.progress(self).staged();
-        TableMetadata metadata = metadata(plan, table);
+        return staged(plan, table, table.progress(self).staged(), metadata(plan, table), replaces);
+    }
+
+    private StagedTable staged(
+            RestorePlan plan, PlannedTable table, Set<Integer> local, TableMetadata metadata, boolean replaces)
+            throws Exception {
         List<ShardDescription> shards = metadata.shards().stream()
                 .filter(shard -> local.contains(shard.id()))
                 .toList();
@@ -478,6 +583,14 @@ public final class MemberRestore {
                 .map(RestorePlan::restore)
                 .collect(Collectors.toSet());
         backups.forget(restore -> !staging.contains(restore));
+    }
+
+    /** Removes the files of a table that is withdrawn or superseded. This member may have put it in place all the same. */
+    public void discard(Staging key) throws Exception {
+        if (context.target().isInPlace(key.restore(), key.table())) {
+            context.target().drop(key.restore(), key.table());
+        }
+        abort(key);
     }
 
     /** Removes the staged files of a table that is abandoned. */

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Asks the host which tables of a restore one member lacks, and whether it can serve without them. Safe for use by many threads. */
@@ -32,6 +33,10 @@ public final class MissingTableFinder {
 
     /** Finds the missing tables. If the member has nothing to serve, marks them in the plan. */
     public MissingTables find(RestorePlan plan) {
+        Set<TableName> late = findLateSwaps(plan);
+        if (!late.isEmpty()) {
+            return new MissingTables(late, false);
+        }
         List<PlannedTable> missing =
                 plan.tables().stream().filter(table -> isMissing(plan, table)).toList();
         if (missing.isEmpty()) {
@@ -45,15 +50,47 @@ public final class MissingTableFinder {
         return new MissingTables(names, canServe);
     }
 
+    /** Finds the withdrawn tables that the host has put in place all the same, and tells the other members. */
+    private Set<TableName> findLateSwaps(RestorePlan plan) {
+        Set<TableName> late = new HashSet<>();
+        for (PlannedTable table : plan.tables()) {
+            if (table.state() == TableState.WITHDRAWN && table.members().containsKey(self) && isLateSwap(plan, table)) {
+                late.add(table.target());
+            }
+        }
+        return late;
+    }
+
+    private boolean isLateSwap(RestorePlan plan, PlannedTable table) {
+        boolean isInPlace = table.progress(self).swapped();
+        try {
+            isInPlace = target.isInPlace(plan.restore(), table.target());
+            if (isInPlace != table.progress(self).swapped()) {
+                UnaryOperator<PlannedTable> record =
+                        isInPlace ? now -> now.withSwapped(self) : now -> now.withoutLateSwaps(self::equals);
+                plans.update(plan.restore(), current -> current.with(table.target(), record));
+            }
+        } catch (Exception e) {
+            LOG.debug(
+                    "Restore {}: the state of table {} cannot be checked or recorded now",
+                    plan.restore(),
+                    table.target(),
+                    e);
+        }
+        return isInPlace;
+    }
+
     private boolean isMissing(RestorePlan plan, PlannedTable table) {
         try {
             return switch (table.state()) {
                 case STAGING, STAGED -> table.source().equals(table.target()) && !target.exists(table.target());
                 case LIVE -> awaitsCommit(plan, table);
-                case FAILED, SKIPPED -> false;
+                case FAILED, SKIPPED, WITHDRAWN, SUPERSEDED -> false;
             };
         } catch (Exception e) {
-            LOG.warn("The application cannot tell whether table {} exists", table.target(), e);
+            if (table.state() != TableState.LIVE) { // A host need not know that in the middle of a switch.
+                LOG.warn("The application cannot tell whether table {} exists", table.target(), e);
+            }
             return table.hasPendingSwap(self);
         }
     }

@@ -1,24 +1,19 @@
 package dev.outrigger.backup.internal.operation.restore;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.operation.restore.PlannedTable.MemberProgress;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.json.JsonObject;
-import dev.outrigger.json.JsonReader;
-import dev.outrigger.json.JsonWriter;
 import dev.outrigger.text.Excerpt;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The plan of a restore with the progress of each member. This is the whole persistent state of a restore. In a cluster, all members read
@@ -28,10 +23,11 @@ import java.util.stream.Collectors;
  * @param token of the backup's writer; another backup with the same id has another token
  * @param mode what happens to existing tables. An earlier version turns {@code SKIP_IF_EXISTS} into {@code FAIL_IF_EXISTS}, which keeps them too
  * @param coordinator the member that received the request, and reports the outcome
- * @param isDraft whether members must not run it yet, because conflicts with other restores are still being checked
+ * @param phase of the plan as a whole
  * @param tables in the requested order
  * @param obstacles why members cannot do their part at the moment, for people. Members of earlier versions ignore and drop them
  * @param heartbeats grows while members download, so that the others see progress within a large shard. Earlier versions ignore and drop it
+ * @param predecessors the canceled restores from which this one takes tables over
  */
 public record RestorePlan(
         RestoreId restore,
@@ -40,19 +36,17 @@ public record RestorePlan(
         String token,
         RestoreMode mode,
         NodeAddress coordinator,
-        boolean isDraft,
+        Phase phase,
         List<PlannedTable> tables,
         Map<NodeAddress, String> obstacles,
-        long heartbeats) {
+        long heartbeats,
+        Set<RestoreId> predecessors) {
 
     /** The prefix of documents in the plan store that are not plans. The schedule of a cluster and the claims of backups have it. */
     public static final String SCHEDULE_PREFIX = "clock-";
 
     /** The size limit of a stored plan. */
     public static final int MAX_BYTES = 16 * 1024 * 1024;
-
-    /** The version of a plan with obstacles. One without them has version 1, which is not written. */
-    private static final int FORMAT_VERSION = 2;
 
     private static final int MAX_REASONS_CHARS = 50_000;
     private static final int MIN_REASON_CHARS = 80;
@@ -63,6 +57,18 @@ public record RestorePlan(
     public RestorePlan {
         tables = List.copyOf(tables);
         obstacles = Map.copyOf(obstacles);
+        predecessors = Set.copyOf(predecessors);
+    }
+
+    /** A plan only moves forward through these phases. Most plans are removed while they are active. */
+    public enum Phase {
+        /** Members must not run it yet, because conflicts with other restores are still being checked. */
+        DRAFT,
+        ACTIVE,
+        /** Its job has ended while a live table was not in place on all members. They may give up, and a later restore may supersede it. */
+        CANCELED,
+        /** It was canceled and is done. It only keeps its withdrawn tables, so that a member notices if one appears all the same. */
+        RETIRED
     }
 
     /** Tells whether a document in the plan store is the plan of a restore. */
@@ -75,6 +81,48 @@ public record RestorePlan(
         return mode == RestoreMode.OVERWRITE;
     }
 
+    public boolean isDraft() {
+        return phase == Phase.DRAFT;
+    }
+
+    /** Tells whether the plan is canceled or retired. */
+    public boolean isCanceled() {
+        return phase == Phase.CANCELED || isRetired();
+    }
+
+    public boolean isRetired() {
+        return phase == Phase.RETIRED;
+    }
+
+    /** Tells whether members and backups must heed the plan: it is no draft, and if it is retired, a member has switched late. */
+    public boolean isInForce() {
+        return !isDraft() && !(isRetired() && isDone(any -> true));
+    }
+
+    /** Tells whether the members may give up on a table of this plan, instead of putting it in place. */
+    public boolean mayWithdraw(PlannedTable table) {
+        return isCanceled() && table.state() == TableState.LIVE && !table.isSwappedAnywhere();
+    }
+
+    /** Returns the tables of the given plans that are to supersede a table of this plan, or may have done so. */
+    public Stream<PlannedTable> successors(TableName target, List<RestorePlan> all) {
+        return all.stream()
+                .filter(other -> other.predecessors.contains(restore))
+                .flatMap(other -> other.table(target).stream())
+                .filter(table ->
+                        table.state() == TableState.LIVE || !table.state().isSettled());
+    }
+
+    /**
+     * Tells whether a member must not put a table of this plan in place, because a successor is live or may go live at any moment. That
+     * is so once the member has recorded shards for it.
+     */
+    public boolean isSuspended(TableName target, NodeAddress member, List<RestorePlan> all) {
+        return successors(target, all)
+                .anyMatch(table -> table.state() == TableState.LIVE
+                        || !table.progress(member).staged().isEmpty());
+    }
+
     /** Tells whether a single node runs the plan. */
     public boolean isLocal() {
         return coordinator.equals(SINGLE_NODE);
@@ -82,17 +130,37 @@ public record RestorePlan(
 
     /** Returns a copy that no member runs yet. */
     public RestorePlan draftedBy(NodeAddress member) {
-        return new RestorePlan(restore, backup, location, token, mode, member, true, tables, Map.of(), 0);
+        return new RestorePlan(
+                restore, backup, location, token, mode, member, Phase.DRAFT, tables, Map.of(), 0, Set.of());
     }
 
-    /** Returns a copy that members run. */
-    public RestorePlan activated() {
-        return new RestorePlan(restore, backup, location, token, mode, coordinator, false, tables, Map.of(), 0);
+    /** Returns a copy that members run, and that supersedes some canceled restores. */
+    public RestorePlan activated(Set<RestoreId> superseded) {
+        return new RestorePlan(
+                restore, backup, location, token, mode, coordinator, Phase.ACTIVE, tables, Map.of(), 0, superseded);
+    }
+
+    /** Returns a copy in which all tables that are not settled have failed, and the members may give up on the live ones. */
+    RestorePlan canceled(String reason) {
+        RestorePlan aborted = aborted(reason);
+        return phase == Phase.ACTIVE && !aborted.isDone(any -> true)
+                ? aborted.with(Phase.CANCELED, aborted.tables)
+                : aborted;
+    }
+
+    /** Returns what remains of a plan that is done; without tables if nothing does. */
+    RestorePlan retired() {
+        return with(
+                Phase.RETIRED,
+                tables.stream()
+                        .filter(table -> table.state() == TableState.WITHDRAWN)
+                        .toList());
     }
 
     /** Returns a copy with another coordinator. */
     public RestorePlan coordinatedBy(NodeAddress member) {
-        return new RestorePlan(restore, backup, location, token, mode, member, isDraft, tables, obstacles, heartbeats);
+        return new RestorePlan(
+                restore, backup, location, token, mode, member, phase, tables, obstacles, heartbeats, predecessors);
     }
 
     /** Returns why a member cannot do its part at the moment; empty if it has reported nothing. */
@@ -105,13 +173,23 @@ public record RestorePlan(
         Map<NodeAddress, String> changed = new TreeMap<>(obstacles);
         obstacle.ifPresentOrElse(reason -> changed.put(member, reason), () -> changed.remove(member));
         return new RestorePlan(
-                restore, backup, location, token, mode, coordinator, isDraft, tables, changed, heartbeats);
+                restore, backup, location, token, mode, coordinator, phase, tables, changed, heartbeats, predecessors);
     }
 
     /** Returns a copy that shows that a member has downloaded more. */
     public RestorePlan withHeartbeat() {
         return new RestorePlan(
-                restore, backup, location, token, mode, coordinator, isDraft, tables, obstacles, heartbeats + 1);
+                restore,
+                backup,
+                location,
+                token,
+                mode,
+                coordinator,
+                phase,
+                tables,
+                obstacles,
+                heartbeats + 1,
+                predecessors);
     }
 
     /** Returns a copy in which one table is changed. */
@@ -123,10 +201,24 @@ public record RestorePlan(
         return withTables(table -> targets.contains(table.target()) ? table.markedMissing() : table);
     }
 
-    private RestorePlan withTables(UnaryOperator<PlannedTable> step) {
-        List<PlannedTable> changed = tables.stream().map(step).toList();
+    /** Returns a copy in which each table is changed. */
+    public RestorePlan withTables(UnaryOperator<PlannedTable> step) {
+        return with(phase, tables.stream().map(step).toList());
+    }
+
+    private RestorePlan with(Phase next, List<PlannedTable> changed) {
         return new RestorePlan(
-                restore, backup, location, token, mode, coordinator, isDraft, changed, obstacles, heartbeats);
+                restore,
+                backup,
+                location,
+                token,
+                mode,
+                coordinator,
+                next,
+                changed,
+                obstacles,
+                heartbeats,
+                predecessors);
     }
 
     /** Returns a copy in which all tables that are not settled have failed. */
@@ -167,138 +259,15 @@ public record RestorePlan(
 
     /** Returns the current or expected outcome of each table. */
     public List<TableRestoreOutcome> outcome() {
-        return tables.stream()
-                .map(table -> new TableRestoreOutcome(table.target(), table.state(), table.error()))
-                .toList();
+        return tables.stream().map(PlannedTable::outcome).toList();
     }
 
     byte[] encode() {
-        return JsonWriter.object(json -> {
-            json.field("restore_id", restore.value())
-                    .field("backup_id", backup.value())
-                    .field("location", location)
-                    .field("token", token)
-                    .field("replaces", replaces())
-                    .field("coordinator", coordinator.value())
-                    .field("draft", isDraft)
-                    .objects("tables", tables, RestorePlan::write);
-            if (mode == RestoreMode.SKIP_IF_EXISTS) {
-                json.field("skips_existing", true);
-            }
-            if (heartbeats > 0) {
-                json.field("heartbeats", heartbeats);
-            }
-            if (!obstacles.isEmpty()) {
-                json.field("format_version", FORMAT_VERSION);
-                json.objects(
-                        "obstacles",
-                        new TreeMap<>(obstacles).entrySet(),
-                        (fields, obstacle) -> fields.field(
-                                        "address", obstacle.getKey().value())
-                                .field("reason", obstacle.getValue()));
-            }
-        });
-    }
-
-    private static void write(JsonWriter json, PlannedTable table) {
-        json.field("source", table.source().value())
-                .field("target", table.target().value())
-                .field("state", table.state().label())
-                .field("error", table.error().orElse(null))
-                .numbers("shards", new TreeSet<>(table.shards()))
-                .field("bytes", table.bytes())
-                .objects(
-                        "members",
-                        table.members().entrySet(),
-                        (fields, member) -> fields.field(
-                                        "address", member.getKey().value())
-                                .numbers(
-                                        "staged_shards",
-                                        new TreeSet<>(member.getValue().staged()))
-                                .field("swapped", member.getValue().swapped()));
-        if (table.wasMissing()) {
-            json.field("was_missing", true);
-        }
-        if (table.isCopy()) {
-            json.field("is_copy", true);
-        }
+        return RestorePlanCodec.encode(this);
     }
 
     /** @throws RuntimeException if the plan is malformed, or of a later version */
     static RestorePlan decode(byte[] document) {
-        JsonObject json = JsonReader.object(document, MAX_BYTES);
-        long version = json.optionalLong("format_version").orElse(1);
-        if (version > FORMAT_VERSION) {
-            throw new IllegalArgumentException("the plan has the format_version " + version + " of a later version");
-        }
-        Optional<NodeAddress> coordinator = json.optionalString("coordinator").map(NodeAddress::new);
-        List<PlannedTable> tables = json
-                .optionalObjects("tables")
-                .orElseThrow(() -> new IllegalArgumentException("the plan has no tables"))
-                .stream()
-                .map(table -> coordinator.isPresent()
-                        ? table(table, ids(table, "shards"), members(table))
-                        : legacyTable(table))
-                .toList();
-        return new RestorePlan(
-                new RestoreId(json.string("restore_id")),
-                new BackupId(json.string("backup_id")),
-                json.string("location"),
-                json.string("token"),
-                mode(json),
-                coordinator.orElse(SINGLE_NODE),
-                json.optionalBoolean("draft").orElse(false),
-                tables,
-                json.optionalObjects("obstacles").orElse(List.of()).stream()
-                        .collect(Collectors.toMap(
-                                obstacle -> new NodeAddress(obstacle.string("address")),
-                                obstacle -> obstacle.string("reason"))),
-                json.optionalLong("heartbeats").orElse(0));
-    }
-
-    private static RestoreMode mode(JsonObject json) {
-        if (json.optionalBoolean("replaces").orElse(false)) {
-            return RestoreMode.OVERWRITE;
-        }
-        return json.optionalBoolean("skips_existing").orElse(false)
-                ? RestoreMode.SKIP_IF_EXISTS
-                : RestoreMode.FAIL_IF_EXISTS;
-    }
-
-    private static PlannedTable table(
-            JsonObject table, Set<Integer> shards, SortedMap<NodeAddress, MemberProgress> members) {
-        return new PlannedTable(
-                new TableName(table.string("source")),
-                new TableName(table.string("target")),
-                TableState.of(table.string("state")),
-                table.optionalString("error"),
-                shards,
-                table.optionalLong("bytes").orElse(0),
-                table.optionalBoolean("was_missing").orElse(false),
-                table.optionalBoolean("is_copy").orElse(false),
-                members);
-    }
-
-    /** Reads a table in the first layout of a single node, which has the staged shards only. {@link SingleNodeRestore} adds the others. */
-    private static PlannedTable legacyTable(JsonObject table) {
-        boolean live = TableState.of(table.string("state")) == TableState.LIVE;
-        MemberProgress progress = new MemberProgress(ids(table, "staged_shards"), live);
-        return table(table, Set.of(), new TreeMap<>(Map.of(SINGLE_NODE, progress)));
-    }
-
-    private static SortedMap<NodeAddress, MemberProgress> members(JsonObject table) {
-        SortedMap<NodeAddress, MemberProgress> members = new TreeMap<>();
-        for (JsonObject member : table.objects("members")) {
-            members.put(
-                    new NodeAddress(member.string("address")),
-                    new MemberProgress(
-                            ids(member, "staged_shards"),
-                            member.optionalBoolean("swapped").orElse(false)));
-        }
-        return members;
-    }
-
-    private static Set<Integer> ids(JsonObject json, String name) {
-        return json.longValues(name).stream().map(Math::toIntExact).collect(Collectors.toSet());
+        return RestorePlanCodec.decode(document);
     }
 }

@@ -131,10 +131,11 @@ public final class RestorePlanner {
                 manifest.token(),
                 request.mode(),
                 RestorePlan.SINGLE_NODE,
-                false,
+                RestorePlan.Phase.ACTIVE,
                 tables,
                 Map.of(),
-                0);
+                0,
+                Set.of());
     }
 
     /** Returns what an operator should know about the restore that {@link #plan} has returned last. */

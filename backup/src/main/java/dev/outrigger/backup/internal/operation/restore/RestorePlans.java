@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.operation.restore;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.PlanStore.StoredPlan;
 import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
@@ -11,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** The stored plans of restores. The members of a cluster share them, so every change is a compare-and-set. Safe for use by many threads. */
 public final class RestorePlans {
@@ -122,9 +125,51 @@ public final class RestorePlans {
         return update(restore, plan -> plan.aborted(reason));
     }
 
-    /** Settles all tables of a canceled restore that are not live. Live tables stay live. */
+    /** Cancels the restore of a cluster at the request of an operator. */
     public Optional<RestorePlan> cancel(RestoreId restore) throws IOException {
-        return abort(restore, TableRestoreOutcome.CANCELED);
+        return cancel(restore, TableRestoreOutcome.CANCELED);
+    }
+
+    /**
+     * Settles all tables of a cluster's restore that are not live as failed, and lets the members give up on the live ones.
+     *
+     * @param reason the error that the failed tables get
+     */
+    public Optional<RestorePlan> cancel(RestoreId restore, String reason) throws IOException {
+        return update(restore, plan -> plan.canceled(reason));
+    }
+
+    /**
+     * Frees the predecessors of a plan from each table that a member has put in place for it. Until then the plan could be withdrawn, and
+     * would leave the members as its predecessors have left them.
+     */
+    public void supersedePredecessors(RestorePlan plan) throws IOException {
+        for (RestoreId predecessor : plan.predecessors()) {
+            Set<TableName> replaced = plan.outcome().stream()
+                    .filter(TableRestoreOutcome::isLive)
+                    .map(TableRestoreOutcome::name)
+                    .collect(Collectors.toSet());
+            update(
+                    predecessor,
+                    old -> old.withTables(table -> replaced.contains(table.target()) ? table.superseded() : table));
+        }
+    }
+
+    /** Removes a plan that is done, or retires it if it has withdrawn tables. */
+    public void end(RestorePlan plan) throws IOException {
+        supersedePredecessors(plan); // First, or their members would go on to put older data in place.
+        if (plan.retired().tables().isEmpty()) {
+            remove(plan.restore());
+        } else {
+            update(plan.restore(), RestorePlan::retired);
+        }
+    }
+
+    /** Tells whether a restore may still need its backup: it has a plan that is not retired, or that cannot be parsed. */
+    public boolean isUnfinished(RestoreId restore) throws IOException {
+        return store.read(restore)
+                .filter(stored -> decode(stored).filter(RestorePlan::isRetired).isEmpty())
+                .isPresent();
     }
 
     /** Removes the plan of a restore whose request fails: it must not run after the next start. A failure is added to the reason. */

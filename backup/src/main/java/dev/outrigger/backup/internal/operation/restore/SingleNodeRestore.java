@@ -148,7 +148,7 @@ public final class SingleNodeRestore {
                 control.log(Sentences.join(
                         "Table " + key.table() + " failed", settled.error().orElse("")));
             }
-            case STAGING, STAGED, SKIPPED -> {}
+            case STAGING, STAGED, SKIPPED, WITHDRAWN, SUPERSEDED -> {}
         }
         if (settled.isAbandoned()) {
             removeStaged(key);

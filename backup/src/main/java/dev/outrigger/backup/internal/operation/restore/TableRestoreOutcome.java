@@ -19,7 +19,7 @@ public record TableRestoreOutcome(TableName name, TableState state, Optional<Str
         return switch (state) {
             case LIVE -> "completed";
             case SKIPPED -> "skipped";
-            case FAILED -> "failed";
+            case FAILED, WITHDRAWN, SUPERSEDED -> "failed";
             case STAGING, STAGED -> "triggered";
         };
     }

@@ -47,6 +47,24 @@ class FaultyRestoreTargetTest {
         fixture = new RestoreFixture(sharedStore, directory.resolve("host"));
     }
 
+    @Test
+    void aTableWhoseFilesTheHostRefusesStaysAsItIsAndCostsNoOther() throws Exception {
+        fixture.tables.setValidator(staged -> {
+            if (staged.table().equals(RestoreFixture.ORDERS)) {
+                throw new IllegalArgumentException("canary");
+            }
+        });
+
+        List<TableRestoreOutcome> outcome = fixture.run(FaultInjector.none());
+
+        assertThat(outcome).extracting(TableRestoreOutcome::status).containsExactly("failed", "completed");
+        assertThat(outcome.getFirst().error().orElseThrow())
+                .contains("refuses the files of table orders")
+                .doesNotContain("canary");
+        assertThat(fixture.contents(RestoreFixture.ORDERS)).isEqualTo(fixture.before.get(RestoreFixture.ORDERS));
+        fixture.assertSettled("refused");
+    }
+
     /** Forwards all calls to another target. Tests override methods. */
     private class ForwardingTarget implements RestoreTarget {
 

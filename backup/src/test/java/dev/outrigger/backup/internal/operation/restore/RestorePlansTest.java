@@ -34,12 +34,13 @@ class RestorePlansTest {
             "token",
             RestoreMode.OVERWRITE,
             N1,
-            true,
+            RestorePlan.Phase.DRAFT,
             List.of(
                     PlannedTable.of(ORDERS, new TableName("old-orders"), TableState.STAGING, Set.of(0, 1), 7),
                     PlannedTable.of(USERS, USERS, TableState.SKIPPED, Set.of(0), 5)),
             Map.of(),
-            0);
+            0,
+            Set.of());
 
     @Test
     void aPlanIsReadAsWritten() throws IOException {
@@ -49,7 +50,7 @@ class RestorePlansTest {
                                 .withStaged(N2, Set.of(0, 1))
                                 .withState(TableState.LIVE)
                                 .withSwapped(N2))
-                .activated();
+                .activated(Set.of(new RestoreId("earlier")));
         plans.create(changed);
 
         assertThat(plans.read(RESTORE)).contains(changed);
@@ -63,7 +64,7 @@ class RestorePlansTest {
         plans.create(plan);
 
         assertThat(plans.list()).isEqualTo(new RestorePlans.Listing(List.of(plan), List.of(other)));
-        assertThat(plans.update(other, RestorePlan::activated)).isEmpty();
+        assertThat(plans.update(other, RestorePlan::withHeartbeat)).isEmpty();
         assertThat(store.read(other).orElseThrow().version()).isEqualTo(1);
     }
 
@@ -120,8 +121,8 @@ class RestorePlansTest {
         assertThat(new String(read.withObstacle(N2, Optional.empty()).encode(), UTF_8))
                 .doesNotContain("format_version");
         byte[] later =
-                sample.replace("\"format_version\":2", "\"format_version\":3").getBytes(UTF_8);
+                sample.replace("\"format_version\":2", "\"format_version\":4").getBytes(UTF_8);
         assertThatThrownBy(() -> RestorePlan.decode(later))
-                .hasMessage("the plan has the format_version 3 of a later version");
+                .hasMessage("the plan has the format_version 4 of a later version");
     }
 }

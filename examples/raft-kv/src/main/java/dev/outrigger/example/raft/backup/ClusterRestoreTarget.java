@@ -76,10 +76,11 @@ public final class ClusterRestoreTarget implements RestoreTarget {
 
     /**
      * Proposes to replace the data of the shards that this node leads, now or when it becomes their leader. Waits until all its replicas of
-     * the table have been replaced.
+     * the table have been replaced. A repeated call proposes that for all shards, since their leaders may have given up.
      */
     @Override
-    public void commit(StagedTable staged) throws TableExistsException, TimeoutException, InterruptedException {
+    public void commit(StagedTable staged)
+            throws TableExistsException, TimeoutException, InterruptedException, IOException {
         ClusterTable table = require(staged.table());
         if (wasInstalled(table, staged.restore())) {
             return; // a later restore may have replaced the data again
@@ -87,17 +88,31 @@ public final class ClusterRestoreTarget implements RestoreTarget {
         if (!staged.replaces()) {
             throw new TableExistsException(staged.table());
         }
+        Path marker = commitMarker(staged.restore(), staged.table());
+        boolean isRepeated = Files.exists(marker);
+        Files.createDirectories(commitMarkers(staged.table()));
+        Files.writeString(marker, staged.restore().value(), StandardOpenOption.CREATE, StandardOpenOption.SYNC);
         installShards(
                 staged.restore(),
-                staged.shards().stream().map(StagedShard::description).toList());
+                staged.shards().stream().map(StagedShard::description).toList(),
+                isRepeated);
     }
 
-    private void installShards(RestoreId restore, List<ShardDescription> shards)
+    /** Returns the file that shows that this node has begun a commit. It outlasts a crash, as a proposed entry may. */
+    private Path commitMarker(RestoreId restore, TableName table) {
+        return commitMarkers(table).resolve(restore.value());
+    }
+
+    private Path commitMarkers(TableName table) {
+        return data.resolve("commits").resolve(table.encoded());
+    }
+
+    private void installShards(RestoreId restore, List<ShardDescription> shards, boolean isRepeated)
             throws TimeoutException, InterruptedException {
         long deadline = System.nanoTime() + INSTALL_TIMEOUT.toNanos();
         List<ShardDescription> left = new ArrayList<>(shards);
         while (true) {
-            left.forEach(shard -> proposeInstall(restore, shard));
+            left.forEach(shard -> proposeInstall(restore, shard, isRepeated));
             left.removeIf(shard -> wasInstalled(engine.shard(shard.id()), restore));
             if (left.isEmpty()) {
                 return;
@@ -111,16 +126,24 @@ public final class ClusterRestoreTarget implements RestoreTarget {
         }
     }
 
-    private void proposeInstall(RestoreId restore, ShardDescription shard) {
+    private void proposeInstall(RestoreId restore, ShardDescription shard, boolean isRepeated) {
         LocalShard door = engine.shard(shard.id());
-        if (door.isLeader() && !wasInstalled(door, restore)) {
+        if ((isRepeated || door.isLeader()) && !wasInstalled(door, restore)) {
             door.install(restore, new LogPosition(shard.term(), shard.appliedIndex()));
         }
     }
 
+    /** Throws in the middle of a switch. An entry in a log cannot be taken back, so a cancellation must not end the restore then. */
     @Override
-    public boolean isInPlace(RestoreId restore, TableName table) {
-        return require(table).shards().stream().map(engine::shard).allMatch(door -> isInstalled(door, restore));
+    public boolean isInPlace(RestoreId restore, TableName table) throws IOException {
+        List<LocalShard> shards =
+                require(table).shards().stream().map(engine::shard).toList();
+        long installed =
+                shards.stream().filter(shard -> isInstalled(shard, restore)).count();
+        if (installed < shards.size() && (installed > 0 || Files.exists(commitMarker(restore, table)))) {
+            throw new IOException("Table " + table + " is being replaced. " + installed + " of its shards are so far.");
+        }
+        return installed == shards.size();
     }
 
     private static boolean isInstalled(LocalShard door, RestoreId restore) {
@@ -145,7 +168,8 @@ public final class ClusterRestoreTarget implements RestoreTarget {
     }
 
     @Override
-    public void drop(RestoreId restore, TableName table) {
+    public void drop(RestoreId restore, TableName table) throws IOException {
+        Directories.delete(commitMarkers(table)); // Also those of the restores that this one has superseded.
         localShards(table).stream().filter(door -> wasInstalled(door, restore)).forEach(door -> door.discard(restore));
     }
 

@@ -40,8 +40,10 @@ record AwaitedMembers(NavigableMap<NodeAddress, String> reasons, boolean blockAl
 
     private static final int MAX_THREADS = 16;
 
-    /** Leaves room for one more sentence in a job's error. Cutting that error could pair one member's cause with another member's remedy. */
-    private static final int MAX_CHARS = 950;
+    /** The length of a job's error. Cutting that error could pair one member's cause with another member's remedy. */
+    private static final int MAX_CHARS = 1_000;
+
+    private static final int ROOM_FOR_SENTENCE = 50;
 
     private static final int MAX_NAMES_CHARS = 120;
 
@@ -108,6 +110,15 @@ record AwaitedMembers(NavigableMap<NodeAddress, String> reasons, boolean blockAl
      * @param beginning the words before the names of the members
      */
     String describe(String beginning) {
+        return describe(beginning, MAX_CHARS - ROOM_FOR_SENTENCE);
+    }
+
+    /** Describes the obstacles, and ends with sentences that say what to do. */
+    String describe(String beginning, String advice) {
+        return describe(beginning, MAX_CHARS - advice.length() - 1) + " " + advice;
+    }
+
+    private String describe(String beginning, int maxChars) {
         Map<String, List<NodeAddress>> byReason = new LinkedHashMap<>();
         reasons.forEach((member, reason) ->
                 byReason.computeIfAbsent(reason, any -> new ArrayList<>()).add(member));
@@ -119,11 +130,11 @@ record AwaitedMembers(NavigableMap<NodeAddress, String> reasons, boolean blockAl
             String members = text.isEmpty()
                     ? beginning + " " + names(group.getValue())
                     : text + " Another failure holds up " + names(group.getValue());
-            int room = MAX_CHARS - members.length() - alsoHeldUp(rest).length() - ". .".length();
+            int room = maxChars - members.length() - alsoHeldUp(rest).length() - ". .".length();
             if (!text.isEmpty() && group.getKey().length() > room) {
                 break;
             }
-            text = Sentences.join(members, Excerpt.of(group.getKey(), room));
+            text = Sentences.join(members, Excerpt.of(group.getKey(), Math.max(room, ROOM_FOR_SENTENCE)));
             others = rest;
         }
         return text + alsoHeldUp(others);

@@ -47,6 +47,9 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
     /** The restores that have waited for a backup at the last call of {@link #admit}. */
     private final Set<RestoreId> heldBack = ConcurrentHashMap.newKeySet();
 
+    /** As of the last listing of the plans. */
+    private volatile Optional<String> membersBehind = Optional.empty();
+
     /**
      * Creates the restores of a member.
      *
@@ -76,6 +79,11 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
     public Optional<String> whyWait(RestorePlan plan) throws IOException {
         AwaitedMembers obstacles = obstacles(plan);
         return obstacles.isEmpty() ? Optional.empty() : Optional.of(obstacles.describe("The restore would wait for"));
+    }
+
+    @Override
+    public Optional<String> membersBehind() {
+        return membersBehind;
     }
 
     /** Finds what a restore waits for. Blocks until the members that have work left have answered, or have timed out. */
@@ -129,7 +137,7 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
 
     @Override
     public void setMissingTables(Map<RestoreId, MissingTables> tables) {
-        services.restoreGate().replaceAll(tables);
+        services.restoreGate().replaceAll(tables, membersBehind.isPresent());
     }
 
     @Override
@@ -137,6 +145,7 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
         heldBack.retainAll(found.plans().stream().map(RestorePlan::restore).toList());
         found.plans().forEach(services.replacement()::restoring);
         services.order().observe(found);
+        membersBehind = MembersBehindText.of(found.plans(), placement, services.order()::isStalled);
         leases.maintain(found);
     }
 
@@ -173,9 +182,9 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
         return !jobs.isEmpty() && jobs.stream().allMatch(ClusterRestores::wasCanceled);
     }
 
-    /** A canceled job fails if it cannot cancel its plan. */
+    /** Only a job that has failed by itself leaves its restore running. A canceled job fails if it cannot cancel its plan. */
     private static boolean wasCanceled(Task job) {
-        return job.state() == TaskState.CANCELED || (job.state() == TaskState.FAILED && job.cancelRequested());
+        return job.state().isFinal() && (job.state() != TaskState.FAILED || job.cancelRequested());
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.backup.internal.operation.restore.PlannedTable;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
+import dev.outrigger.backup.internal.operation.restore.SwitchAdvice;
 import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.cluster.NodeAddress;
@@ -18,15 +19,19 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Follows a restore that all members of a cluster run, as a task of its coordinator. Reports the progress, cancels the plan if the job is
  * canceled, and records the outcome. The members do not depend on this task.
  *
  * <p>If all members that have work left have an {@linkplain AwaitedMembers obstacle}, the job waits like that of a single node for its store. When it
- * may not wait any more, it fails the tables that are not live. Live tables stay in the plan until all members have put them in place.
+ * may not wait any more, it cancels the plan. A live table stays in that plan until all members have put it in place or have given up, or a
+ * later restore supersedes it.
  */
 public final class FollowRestoreTask extends RestoreTask {
 
@@ -76,12 +81,12 @@ public final class FollowRestoreTask extends RestoreTask {
             control.throwIfStopped();
             try {
                 Optional<RestorePlan> plan = plans.read(restore);
-                if (plan.isEmpty()) {
+                if (plan.filter(found -> !found.isRetired()).isEmpty()) {
                     return savedResult();
                 }
                 publishProgress(plan.get());
-                if (isDone) {
-                    return end(plan.get(), plan.get().outcome());
+                if (isDone || plan.get().isCanceled()) {
+                    return end(awaitMembers(plan.get()));
                 }
                 if (!isProtected) {
                     protect(plan.get());
@@ -89,7 +94,7 @@ public final class FollowRestoreTask extends RestoreTask {
                     isProtected = true;
                 }
                 if (isCheckDue() && staysBlocked(findObstacles(plan.get()))) {
-                    return waitOrGiveUp();
+                    return waitOrGiveUp(plan.get());
                 }
                 failing = false;
             } catch (IOException e) {
@@ -143,34 +148,52 @@ public final class FollowRestoreTask extends RestoreTask {
         return stays;
     }
 
-    private TaskResult waitOrGiveUp() throws IOException, TaskFailure {
+    private TaskResult waitOrGiveUp(RestorePlan blocked) throws IOException, TaskFailure {
         if (task.mayWait()) {
-            String reason = obstacles.describe("The restore waits for");
-            throw TaskFailure.waiting(reason + " To stop waiting, cancel the job.", new IOException(reason));
+            String reason = obstacles.describe(
+                    "The restore waits for", SwitchAdvice.of(blocked).orElse("To stop waiting, cancel the job."));
+            throw TaskFailure.waiting(reason, new IOException(reason));
         }
         String reason =
                 obstacles.describe("The restore must be requested again, since it has waited longer than maxWait for");
         LOG.warn("Restore {} has ended. {}", restore, reason);
-        Optional<RestorePlan> plan = plans.abort(restore, reason);
-        if (plan.isEmpty()) {
-            return savedResult();
-        }
-        publishProgress(plan.get());
-        return end(plan.get(), plan.get().tables().stream().map(this::outcome).toList());
+        Optional<RestorePlan> plan = plans.cancel(restore, reason);
+        return plan.isEmpty() ? savedResult() : end(awaitMembers(plan.get()));
     }
 
-    /** Returns the outcome of a table, with the members that are late if it is live. */
-    private TableRestoreOutcome outcome(PlannedTable table) {
-        List<NodeAddress> late = table.pendingSwaps().stream()
-                .filter(obstacles.reasons()::containsKey)
+    /** Gives the members of a canceled plan the time of one check to switch or give up, so that the job can report which they did. */
+    private RestorePlan awaitMembers(RestorePlan settled) throws IOException {
+        Instant deadline = clock.instant().plus(pollInterval.multipliedBy(POLLS_PER_CHECK));
+        RestorePlan plan = settled;
+        publishProgress(plan);
+        while (plan.isCanceled() && !isDone && clock.instant().isBefore(deadline)) {
+            try {
+                Thread.sleep(pollInterval.toMillis());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt(); // The node closes.
+                return plan;
+            }
+            plan = plans.read(restore).filter(found -> !found.isRetired()).orElse(plan);
+            publishProgress(plan);
+        }
+        if (plan.isCanceled() && !isDone) {
+            obstacles = restores.obstacles(plan);
+        }
+        return plan;
+    }
+
+    /** Adds the members that are behind, their errors and the way out. */
+    @Override
+    protected List<TableRestoreOutcome> outcomeOf(RestorePlan plan) {
+        Predicate<NodeAddress> isMember = LiveMembers.participantsOrAll(placement, plan);
+        Map<NodeAddress, String> reasons = new HashMap<>(plan.obstacles());
+        reasons.putAll(obstacles.reasons());
+        return plan.tables().stream()
+                .map(table -> MembersBehindText.of(plan, table, isMember, reasons)
+                        .map(text -> new TableRestoreOutcome(
+                                table.target(), table.outcome().state(), Optional.of(text)))
+                        .orElseGet(table::outcome))
                 .toList();
-        return new TableRestoreOutcome(
-                table.target(),
-                table.state(),
-                late.isEmpty()
-                        ? table.error()
-                        : Optional.of("The table is restored, but not yet in place on " + AwaitedMembers.names(late)
-                                + ". Start or repair each of these members, which then finishes by itself."));
     }
 
     /** A cancellation ends the restore. The members continue it if this job fails unexpectedly. */
@@ -184,7 +207,8 @@ public final class FollowRestoreTask extends RestoreTask {
     @Override
     protected Optional<RestorePlan> abort(String reason) throws TaskFailure {
         try {
-            return plans.abort(restore, reason);
+            Optional<RestorePlan> plan = plans.cancel(restore, reason).filter(found -> !found.isRetired());
+            return plan.filter(RestorePlan::isCanceled).isPresent() ? Optional.of(awaitMembers(plan.get())) : plan;
         } catch (IOException e) {
             throw canceledTooLate(NO_PLAN_STORE, e);
         }
@@ -241,8 +265,7 @@ public final class FollowRestoreTask extends RestoreTask {
             }
             return plan.tables().stream()
                     .flatMap(table -> table.pendingSwaps().stream()
-                            .map(member ->
-                                    "table " + table.target() + " is restored, but not yet on " + member.value()))
+                            .map(member -> "table " + table.target() + " is not yet in place on " + member.value()))
                     .findFirst()
                     .orElse("");
         }

@@ -8,6 +8,7 @@ import dev.outrigger.log.Log;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The current members of a cluster. In a new cluster a member may have replicas before every node knows it as a member. So every node with
@@ -31,6 +32,13 @@ record LiveMembers(ShardPlacement placement, Set<NodeAddress> members) {
             LOG.debug("The members of the cluster are unknown now", e);
             return Optional.empty();
         }
+    }
+
+    /** Returns a test of whether a node takes part in a plan. If the members are unknown, every node passes it. */
+    static Predicate<NodeAddress> participantsOrAll(ShardPlacement placement, RestorePlan plan) {
+        return of(placement)
+                .<Predicate<NodeAddress>>map(live -> live.participants(plan)::contains)
+                .orElse(any -> true);
     }
 
     /** Tells whether no current member has work to do for a plan. */

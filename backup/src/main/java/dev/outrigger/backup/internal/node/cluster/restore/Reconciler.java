@@ -25,6 +25,7 @@ import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.log.Log;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 
 /**
@@ -42,14 +42,15 @@ import java.util.stream.Collectors;
  *                     each member stages its shards,              one compare-and-set           each member swaps,
  *                     verifies and records them                   by any member                 drops the old, records that
  *   staging ────────────────────────────────────► staged ───────────────────────────► live ──────────────────────────► done
- *      │ ▲                                          │ │
- *      │ └────────── replicas have moved ───────────┘ │
- *      └───────────── corrupt, no space, canceled ────┴──► failed: each member removes its staged files
+ *      │ ▲                                          │ │                                │
+ *      │ └────────── replicas have moved ───────────┘ │                                ├─ canceled, and all give up ──► withdrawn
+ *      └──── corrupt, refused, no space, canceled ────┴──► failed                      └─ canceled, and a member has ─► superseded
+ *                                                                                         the table of a successor
  * </pre>
  *
- * <p>A live table never goes back to another state. The plan is removed when no remaining member has work to do. Its coordinator removes it
+ * <p>Each member removes the staged files of a table that has failed, or is withdrawn or superseded. The plan is removed when no remaining member has work to do. Its coordinator removes it
  * after recording the outcome in its job. If the coordinator has left the cluster, any member removes it, or takes over the job if there is
- * work left.
+ * work left. A plan with withdrawn tables is retired instead, and stays until they are superseded.
  *
  * <p>A member that the store refuses fails all tables that are not live. After any other failure it tries again, and writes the reason to the
  * plan as its obstacle.
@@ -64,7 +65,7 @@ public final class Reconciler {
     private final ShardPlacement placement;
     private final RestorePlans plans;
     private final Node node;
-    private final Executor others;
+    private final PlanCleanup cleanup;
     private final RestoreWorkers workers;
     private final String errorPrefix;
     private final MemberRestore memberRestore;
@@ -92,8 +93,8 @@ public final class Reconciler {
         this.context = context;
         this.placement = placement;
         this.node = node;
-        this.others = others;
         this.plans = new RestorePlans(context.plans());
+        this.cleanup = new PlanCleanup(placement, plans, node, others);
         this.workers = new RestoreWorkers(staging, others, clock, node::nanoTime, node, node::retries);
         this.errorPrefix = "Member " + AwaitedMembers.names(Set.of(placement.self())) + " could not do its part. ";
         this.missingTableFinder = new MissingTableFinder(context, placement.self(), node::localTables);
@@ -171,20 +172,23 @@ public final class Reconciler {
             removeOrphans(found);
             memberRestore.forgetSettled(found.plans());
             node.maintainClaims(found);
-            for (RestorePlan plan : found.plans()) {
-                if (plan.isDraft()) {
-                    continue;
-                }
+            // Canceled plans come last, or their repeated commits could keep a successor from ever getting its turn.
+            List<RestorePlan> inForce = found.plans().stream()
+                    .filter(RestorePlan::isInForce)
+                    .sorted(Comparator.comparing(RestorePlan::isCanceled))
+                    .toList();
+            for (RestorePlan plan : inForce) {
                 // Canceled first: a table that is staged must not go live after its job has ended.
-                boolean isCanceled = isOwn(plan) && node.isCanceled(plan.restore());
-                advance(isCanceled ? plans.cancel(plan.restore()).orElse(plan) : plan);
+                boolean isCanceled = plan.coordinator().equals(placement.self()) && node.isCanceled(plan.restore());
+                advance(isCanceled ? plans.cancel(plan.restore()).orElse(plan) : plan, found.plans());
+                plans.supersedePredecessors(plan);
                 reportObstacle(plan);
                 if (workers.takeHeartbeat(plan.restore())) {
                     plans.update(plan.restore(), RestorePlan::withHeartbeat);
                 }
             }
             node.setMissingTables(missingTables(found));
-            cleanUp(found);
+            cleanup.cleanUp(found);
         } catch (IOException e) {
             if (!failing) {
                 LOG.warn("The plans of restores cannot be read or changed. The node tries again.", e);
@@ -199,8 +203,10 @@ public final class Reconciler {
     }
 
     private void removeOrphans(RestorePlans.Listing found) {
-        Set<RestoreId> planned =
-                found.plans().stream().map(RestorePlan::restore).collect(Collectors.toCollection(HashSet::new));
+        Set<RestoreId> planned = found.plans().stream()
+                .filter(plan -> !plan.isRetired())
+                .map(RestorePlan::restore)
+                .collect(Collectors.toCollection(HashSet::new));
         orphanRemovalPending |= lastPlanned.filter(planned::containsAll).isEmpty();
         lastPlanned = Optional.of(Set.copyOf(planned));
         workers.stopUnless(key -> isStagedFor(found, key));
@@ -219,11 +225,11 @@ public final class Reconciler {
                 .flatMap(plan -> plan.table(key.table()).stream())
                 .anyMatch(table -> switch (table.state()) {
                     case STAGING, STAGED, LIVE -> true;
-                    case FAILED, SKIPPED -> false;
+                    case FAILED, SKIPPED, WITHDRAWN, SUPERSEDED -> false;
                 });
     }
 
-    private void advance(RestorePlan plan) throws IOException {
+    private void advance(RestorePlan plan, List<RestorePlan> all) throws IOException {
         // Before the download, since a member of an earlier version sets a table live as soon as all have staged it.
         boolean isAdmitted = node.admit(plan);
         for (PlannedTable table : plan.tables()) {
@@ -236,7 +242,7 @@ public final class Reconciler {
                 }
                 case LIVE -> {
                     if (table.hasPendingSwap(placement.self())) {
-                        workers.start(key, Kind.SWAP, control -> swap(key, control));
+                        swapOrGiveUp(plan, table, all);
                     }
                 }
                 case FAILED, SKIPPED -> {
@@ -244,7 +250,24 @@ public final class Reconciler {
                         workers.start(key, Kind.ABORT, control -> memberRestore.abort(key));
                     }
                 }
+                case WITHDRAWN, SUPERSEDED -> {
+                    // The files of a retired plan are orphans.
+                    if (!plan.isRetired() && !workers.hasFinished(key, Kind.ABORT)) {
+                        workers.start(key, Kind.ABORT, control -> memberRestore.discard(key));
+                    }
+                }
             }
+        }
+    }
+
+    private void swapOrGiveUp(RestorePlan plan, PlannedTable table, List<RestorePlan> all) throws IOException {
+        Staging key = new Staging(plan.restore(), table.target());
+        // Only this thread starts work, so no commit runs or begins while the member gives up.
+        if (workers.isBusy(key) || (plan.mayWithdraw(table) && memberRestore.giveUp(plan, table))) {
+            return;
+        }
+        if (!plan.isSuspended(table.target(), placement.self(), all)) {
+            workers.start(key, Kind.SWAP, control -> swap(key, control));
         }
     }
 
@@ -296,7 +319,11 @@ public final class Reconciler {
     /** Compares at each call, because a member of an earlier version drops the obstacles when it writes the plan. */
     private void reportObstacle(RestorePlan plan) throws IOException {
         Optional<String> obstacle = workers.obstacle(plan.restore());
-        if (!obstacle.equals(plan.obstacle(placement.self()))) {
+        // A member that has given up meets its error no more, but the operator must still learn of it.
+        boolean isKept = obstacle.isEmpty()
+                && plan.tables().stream()
+                        .anyMatch(table -> table.progress(placement.self()).gaveUp());
+        if (!isKept && !obstacle.equals(plan.obstacle(placement.self()))) {
             plans.update(plan.restore(), now -> now.withObstacle(placement.self(), obstacle));
         }
     }
@@ -307,67 +334,5 @@ public final class Reconciler {
             missing.put(plan.restore(), plan.isDraft() ? MissingTables.NONE : missingTableFinder.find(plan));
         }
         return missing;
-    }
-
-    private void cleanUp(RestorePlans.Listing found) throws IOException {
-        Optional<LiveMembers> liveMembers = LiveMembers.of(placement);
-        if (liveMembers.isEmpty()) {
-            return;
-        }
-        for (RestorePlan plan : found.plans()) {
-            if (plan.isDraft()) {
-                cleanUpDraft(plan, liveMembers.get());
-            } else if (liveMembers.get().isDone(plan)) {
-                cleanUpDone(plan, liveMembers.get());
-            } else if (isOwn(plan) && !node.isCanceled(plan.restore())) {
-                node.ensureJob(plan.restore());
-            } else if (liveMembers.get().isCoordinatorGone(plan)) {
-                takeOver(plan);
-            }
-        }
-    }
-
-    /** Makes this member the coordinator, unless another one was faster. Without a job, nothing would limit the wait or cancel the restore. */
-    private void takeOver(RestorePlan plan) throws IOException {
-        plans.update(
-                plan.restore(),
-                now -> now.coordinator().equals(plan.coordinator()) ? now.coordinatedBy(placement.self()) : now);
-    }
-
-    private boolean isOwn(RestorePlan plan) {
-        return plan.coordinator().equals(placement.self());
-    }
-
-    /** Removes an abandoned draft. Its client never got a response. */
-    private void cleanUpDraft(RestorePlan plan, LiveMembers liveMembers) throws IOException {
-        boolean isAbandoned =
-                isOwn(plan) ? !node.isBeingSubmitted(plan.restore()) : liveMembers.isCoordinatorGone(plan);
-        if (isAbandoned
-                && plans.read(plan.restore()).filter(RestorePlan::isDraft).isPresent()) {
-            remove(plan);
-        }
-    }
-
-    private void cleanUpDone(RestorePlan plan, LiveMembers liveMembers) throws IOException {
-        boolean coordinatedHere = isOwn(plan);
-        if (coordinatedHere && !node.isBeingSubmitted(plan.restore())) {
-            node.ensureJob(plan.restore()); // The process may have ended before it recorded the job.
-            node.resumeJob(plan.restore());
-        }
-        boolean isRemovable = coordinatedHere
-                ? !node.isBeingSubmitted(plan.restore()) && !node.hasActiveJob(plan.restore())
-                : liveMembers.isCoordinatorGone(plan);
-        if (isRemovable) {
-            remove(plan);
-        }
-    }
-
-    private void remove(RestorePlan plan) throws IOException {
-        plans.remove(plan.restore());
-        try {
-            others.execute(() -> node.endProtection(plan));
-        } catch (RejectedExecutionException e) {
-            LOG.debug("The node is closing; a cleanup ends the protection of backup {}", plan.backup(), e);
-        }
     }
 }

@@ -76,7 +76,7 @@ record ReplicaPlacement(Map<Integer, Set<NodeAddress>> members) {
         return switch (table.state()) {
             case STAGING -> areStaged(table) ? table.withState(TableState.STAGED) : table;
             case STAGED -> table.withState(areStaged(table) ? TableState.LIVE : TableState.STAGING);
-            case LIVE, FAILED, SKIPPED -> table;
+            case LIVE, FAILED, SKIPPED, WITHDRAWN, SUPERSEDED -> table;
         };
     }
 

@@ -6,18 +6,23 @@ import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.operation.restore.PlannedTable;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
+import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;
+import dev.outrigger.cluster.NodeAddress;
 import java.io.IOException;
-import java.util.Optional;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Publishes the plans of restores to all members. A plan is first written as a draft, which no member runs. If two members receive requests
- * for the same table at the same time, each sees the other's draft, and both reject their request. Safe for use by many threads.
+ * for the same table at the same time, each sees the other's draft, and both reject their request. A plan that replaces tables may take them
+ * over from canceled plans. Safe for use by many threads.
  */
 public final class RestorePlanPublisher {
 
@@ -45,9 +50,10 @@ public final class RestorePlanPublisher {
         }
         try {
             plans.create(plan.draftedBy(placement.self()));
-            requireNoConflict(plan);
+            Set<RestoreId> predecessors = findPredecessors(plan);
             T recorded = job.get();
-            if (plans.update(plan.restore(), RestorePlan::activated).isEmpty()) {
+            if (plans.update(plan.restore(), draft -> draft.activated(predecessors))
+                    .isEmpty()) {
                 throw new ExplainedException(
                         "The restore has not begun, since its plan was removed while the request was handled. Repeat the request.");
             }
@@ -93,35 +99,43 @@ public final class RestorePlanPublisher {
         }
     }
 
-    private void requireNoConflict(RestorePlan plan) throws IOException, RejectedRequestException {
-        Optional<LiveMembers> liveMembers = LiveMembers.of(placement);
+    /** Returns the canceled restores that a plan supersedes, and rejects the plan if another restore has one of its tables. */
+    private Set<RestoreId> findPredecessors(RestorePlan plan) throws IOException, RejectedRequestException {
+        Set<TableName> wanted = plan.tables().stream()
+                .filter(table -> !table.state().isSettled())
+                .map(PlannedTable::target)
+                .collect(Collectors.toSet());
+        Set<RestoreId> predecessors = new HashSet<>();
         for (RestorePlan other : plans.list().plans()) {
+            if (other.restore().equals(plan.restore())) {
+                continue;
+            }
+            Predicate<NodeAddress> isMember = LiveMembers.participantsOrAll(placement, other);
             for (PlannedTable table : other.tables()) {
-                boolean wanted = plan.tables().stream()
-                        .anyMatch(planned ->
-                                !planned.state().isSettled() && planned.target().equals(table.target()));
+                if (!wanted.contains(table.target())) {
+                    continue;
+                }
                 // A member that puts a live table in place late would replace the data of this restore.
-                boolean isDone = liveMembers
-                        .map(members -> members.isDone(other, table))
-                        .orElseGet(() -> table.isDone(member -> true));
-                if (wanted && !isDone && !other.restore().equals(plan.restore())) {
-                    throw new RejectedRequestException(
-                            Reason.CONFLICT,
-                            "Table '" + table.target() + "' is being restored already" + describeMissing(table)
-                                    + ". Wait for that restore, whose job is on member "
-                                    + other.coordinator().value()
-                                    + ". If it waits for a member, start that member.");
+                if (!table.isDone(isMember) && !(other.isCanceled() && plan.replaces())) {
+                    throw new RejectedRequestException(Reason.CONFLICT, describeConflict(other, table));
+                }
+                if (other.isCanceled() && table.mayBeSuperseded()) {
+                    predecessors.add(other.restore());
                 }
             }
         }
+        return predecessors;
     }
 
-    private String describeMissing(PlannedTable table) {
-        String pending = AwaitedMembers.names(table.pendingSwaps());
-        return pending.isEmpty()
-                ? ReplicaPlacement.of(placement, table)
-                        .map(replicas -> replicas.describeMissing(table))
-                        .orElse("")
-                : ", and it is not yet in place on " + pending;
+    private String describeConflict(RestorePlan other, PlannedTable table) {
+        return MembersBehindText.of(other, table, LiveMembers.participantsOrAll(placement, other), other.obstacles())
+                .map(behind -> "Another restore is not finished. " + behind)
+                .orElseGet(() -> "Table '" + table.target() + "' is being restored already"
+                        + ReplicaPlacement.of(placement, table)
+                                .map(replicas -> replicas.describeMissing(table))
+                                .orElse("")
+                        + ". Wait for that restore, whose job is on member "
+                        + other.coordinator().value()
+                        + ". If it waits for a member, start that member.");
     }
 }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,6 +44,9 @@ final class RestoreWorkers {
     private static final int MAX_OBSTACLE_CHARS = 900;
     private static final String SILENT =
             "The store of backups does not answer. Check the store, and the connection of this member to it.";
+    private static final String BEHIND_COMMIT =
+            "Its application is still putting the table of an earlier restore in place."
+                    + " If that call hangs, restart this member.";
 
     private final Executor staging;
     private final Executor others;
@@ -99,7 +103,7 @@ final class RestoreWorkers {
 
     private record Finished(Staging key, Kind kind) {}
 
-    private record Backoff(int failures, Instant retryAt) {}
+    private record Backoff(Kind kind, int failures, Instant retryAt, String error) {}
 
     @FunctionalInterface
     interface Step {
@@ -118,9 +122,21 @@ final class RestoreWorkers {
         Work work = new Work(key, kind, step);
         synchronized (this) {
             Backoff backoff = backoffs.get(key);
-            if (busy.containsKey(key) || (backoff != null && backoff.retryAt().isAfter(clock.instant()))) {
+            if (busy.containsKey(key)
+                    || (backoff != null
+                            && backoff.kind() == kind
+                            && backoff.retryAt().isAfter(clock.instant()))) {
                 return;
             }
+            Optional<Work> rival =
+                    busy.values().stream().filter(work::conflictsWith).findAny();
+            if (rival.isPresent()) {
+                if (kind == Kind.STAGE) {
+                    obstacles.put(key.restore(), BEHIND_COMMIT);
+                }
+                return;
+            }
+            obstacles.remove(key.restore(), BEHIND_COMMIT);
             busy.put(key, work);
             Deque<Work> earlier = kind == Kind.STAGE ? queued.putIfAbsent(key.restore(), new ArrayDeque<>()) : null;
             if (earlier != null) {
@@ -155,6 +171,11 @@ final class RestoreWorkers {
         return next;
     }
 
+    /** Tells whether work for a table is running or queued. */
+    synchronized boolean isBusy(Staging key) {
+        return busy.containsKey(key);
+    }
+
     /** Tells whether work has completed since the process started. */
     synchronized boolean hasFinished(Staging key, Kind kind) {
         return finished.contains(new Finished(key, kind));
@@ -164,7 +185,19 @@ final class RestoreWorkers {
     synchronized Optional<String> obstacle(RestoreId restore) {
         boolean isSilent = busy.values().stream()
                 .anyMatch(work -> work.key.restore().equals(restore) && work.storeWaits.isStalled());
-        return Optional.ofNullable(obstacles.get(restore)).or(() -> isSilent ? Optional.of(SILENT) : Optional.empty());
+        return Optional.ofNullable(obstacles.get(restore))
+                .or(() -> isSilent ? Optional.of(SILENT) : Optional.empty())
+                .or(() -> failedSwap(restore));
+    }
+
+    /** Returns the error of a swap, which the success of another table does not mend. Empty while a download makes progress. */
+    private Optional<String> failedSwap(RestoreId restore) {
+        return backoffs.entrySet().stream()
+                .filter(failed -> failed.getKey().restore().equals(restore)
+                        && failed.getValue().kind() == Kind.SWAP)
+                .map(failed -> failed.getValue().error())
+                .min(Comparator.naturalOrder())
+                .filter(any -> !queued.containsKey(restore));
     }
 
     /** Tells whether the download for a restore has got further, and the other members should learn of that now. */
@@ -219,10 +252,10 @@ final class RestoreWorkers {
         }
     }
 
-    private synchronized void backOff(Staging key) {
+    private synchronized void backOff(Staging key, Kind kind, String error) {
         int times = backoffs.containsKey(key) ? backoffs.get(key).failures() + 1 : 1;
         Duration wait = Duration.ofSeconds(Math.min(MAX_BACKOFF.toSeconds(), (long) times * times));
-        backoffs.put(key, new Backoff(times, clock.instant().plus(wait)));
+        backoffs.put(key, new Backoff(kind, times, clock.instant().plus(wait), error));
     }
 
     private static String describe(Throwable failure) {
@@ -250,6 +283,14 @@ final class RestoreWorkers {
                     : new StoreWaitTracker(nanoTime);
         }
 
+        /** No swap overlaps with a swap or download of the same table for another restore, so that a successor always comes last. */
+        private boolean conflictsWith(Work other) {
+            return key.table().equals(other.key.table())
+                    && (kind == Kind.SWAP || other.kind == Kind.SWAP)
+                    && kind != Kind.ABORT
+                    && other.kind != Kind.ABORT;
+        }
+
         @Override
         public void run() {
             boolean done = false;
@@ -262,11 +303,13 @@ final class RestoreWorkers {
                 });
             } catch (JobStoppedException e) {
                 LOG.debug("Restore {}: {} of {} was stopped", key.restore(), kind, key.table());
-            } catch (Exception | OutOfMemoryError e) { // Any error of the host, the store or the plans is retried.
+            } catch (Exception | OutOfMemoryError | LinkageError | AssertionError e) {
+                // Any error of the host, the store or the plans is retried.
                 Thread.interrupted();
-                backOff(key);
+                String error = Excerpt.of(describe(e), MAX_OBSTACLE_CHARS);
+                backOff(key, kind, error);
                 if (kind != Kind.ABORT) { // Nobody waits for an abort.
-                    obstacles.put(key.restore(), Excerpt.of(describe(e), MAX_OBSTACLE_CHARS));
+                    obstacles.put(key.restore(), error);
                 }
                 LOG.warn("Restore {}: {} of {} failed; trying again", key.restore(), kind, key.table(), e);
             } finally {

@@ -277,7 +277,7 @@ public class ClusterRestoreTest {
                 .plan(new RestoreId("r-2"), RestoreFixture.request(RestoreMode.OVERWRITE), DryRunDepth.METADATA);
         assertThatThrownBy(() -> new RestorePlanPublisher(context, n2).publish(later, () -> "job"))
                 .as("n3 would replace its data by that of the first restore")
-                .hasMessageContaining("and it is not yet in place on n3");
+                .hasMessageContaining("is not yet in place on n3");
         n3.start(FaultInjector.none());
         fixture.rounds(20, backup);
         fixture.assertRestored("", backup);
