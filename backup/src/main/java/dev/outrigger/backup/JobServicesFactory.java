@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.host.TableLayoutOwner;
 import dev.outrigger.backup.internal.job.BackupRestoreOrder;
@@ -101,7 +102,8 @@ final class JobServicesFactory {
                 new DamageReporter(backup, repositories, metrics),
                 new TestRestorePreemption(),
                 backup.knownFiles(),
-                SetAsideTables.of(settings.target, settings.clock));
+                SetAsideTables.of(settings.target, settings.clock),
+                leftovers(settings, jobStores, backup));
         ShardLossDetector detector = new ShardLossDetector(
                 tracker, sharedLineage, () -> created.get().newMembers());
         ReplacementService replacement = new ReplacementService(
@@ -129,6 +131,15 @@ final class JobServicesFactory {
                 outageTracker(settings, backup),
                 settings.bytesPerSecond.isPresent(),
                 settings.nanoTime);
+    }
+
+    /** Joins the leftovers of the state directory and the data directories. */
+    private static Leftovers leftovers(BackupsBuilder settings, JobStateStores jobStores, BackupContext backup) {
+        Leftovers all = jobStores.leftovers();
+        all.include(() -> List.of(backup.knownFiles().leftovers()));
+        all.include(SetAsideTables.of(settings.source, settings.clock)::leftovers);
+        all.include(SetAsideTables.of(settings.target, settings.clock)::leftovers);
+        return all;
     }
 
     /** Returns the location that a job uses. Each restore counts as a location of its own, since no two restores have the same table. */

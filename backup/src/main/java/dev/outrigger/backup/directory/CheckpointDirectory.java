@@ -1,5 +1,6 @@
 package dev.outrigger.backup.directory;
 
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.disk.OpenFiles;
 import dev.outrigger.backup.internal.disk.OpenFiles.Use;
 import dev.outrigger.backup.internal.host.UnixFileAttributes;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.LongSummaryStatistics;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -34,6 +36,7 @@ final class CheckpointDirectory {
 
     private final Path work;
     private final Path process;
+    private final Leftovers leftovers;
     private volatile boolean isAbandoned;
 
     /** @param ownBytes the total length of the files that have no other hard link */
@@ -45,8 +48,9 @@ final class CheckpointDirectory {
         }
     }
 
-    static CheckpointDirectory create(Path temporary, Path process) throws IOException {
-        CheckpointDirectory directory = new CheckpointDirectory(Files.createTempDirectory(temporary, ""), process);
+    static CheckpointDirectory create(Path temporary, Path process, Leftovers leftovers) throws IOException {
+        CheckpointDirectory directory =
+                new CheckpointDirectory(Files.createTempDirectory(temporary, ""), process, leftovers);
         try {
             Files.createDirectory(directory.work);
         } catch (IOException e) {
@@ -56,11 +60,12 @@ final class CheckpointDirectory {
         return directory;
     }
 
-    private CheckpointDirectory(Path root, Path process) {
+    private CheckpointDirectory(Path root, Path process, Leftovers leftovers) {
         this.root = root;
         this.work = root.resolve("work");
         this.copy = work.resolve("checkpoint");
         this.process = process;
+        this.leftovers = leftovers;
     }
 
     /** Counts the files and bytes of the checkpoint, without opening any file. */
@@ -142,12 +147,16 @@ final class CheckpointDirectory {
         return found.size();
     }
 
-    /** Deletes the directory. A failure is only logged, so that it does not hide why the checkpoint has failed. */
-    synchronized void delete() {
+    /** Deletes a file or directory of the copy. What stays is moved out of the copy, and becomes a leftover with this directory. */
+    void removeFromCopy(Path path) throws IOException {
         try {
-            FileTree.delete(root);
+            FileTree.delete(path);
         } catch (IOException e) {
-            LOG.warn("The checkpoint in {} cannot be deleted. Delete it, or restart the node.", root, e);
+            Files.move(path, root.resolve(UUID.randomUUID().toString()), StandardCopyOption.ATOMIC_MOVE);
         }
+    }
+
+    synchronized void delete() {
+        leftovers.delete(root);
     }
 }

@@ -8,7 +8,6 @@ import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.UnixFileAttributes;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableDescription;
-import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,7 +49,14 @@ final class CheckpointSnapshotBuilder {
     void prepare() throws IOException {
         Listing listing = read();
         for (Path excluded : listing.excludedPaths) {
-            FileTree.delete(excluded);
+            try {
+                directory.removeFromCopy(excluded);
+            } catch (IOException e) {
+                // No listing has the file. But a fingerprint would count it, and each test restore would then fail.
+                if (settings.fingerprint.isPresent()) {
+                    throw e;
+                }
+            }
         }
         if (!listing.excludedNames.isEmpty()) {
             warnings.add(listing.describeExcluded(table.name));

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.directory;
 
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.host.ClosedTables;
 import dev.outrigger.backup.internal.host.FilesAtStart;
@@ -45,6 +46,7 @@ abstract sealed class DataDirectory implements TableLayout permits MultiTableDir
     final TableReopener reopening;
     final UnclosedFileCheck unclosed;
     final ReplacedTableCopies replaced;
+    final Leftovers leftovers = new Leftovers();
     final StartupFileScan startupScan = new StartupFileScan(this);
 
     private final HardLinkFinder hardLinks = new HardLinkFinder();

@@ -5,7 +5,6 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import dev.outrigger.backup.internal.host.StoppedTables;
 import dev.outrigger.backup.internal.host.UnfinishedRestore;
 import dev.outrigger.file.internal.DurableFile;
-import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.file.internal.LockFile;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.IoCause;
@@ -53,9 +52,6 @@ final class DataDirectoryLock implements Closeable {
             }
             throw new IOException(Sentences.join("Cannot open the tables in " + shown, describeUnfinished(own)));
         }
-        if (lock.isPresent()) {
-            deleteStaged(own);
-        }
         return lock;
     }
 
@@ -67,15 +63,6 @@ final class DataDirectoryLock implements Closeable {
                     .orElse(unreadable);
         } catch (IOException e) {
             return unreadable;
-        }
-    }
-
-    /** Frees the space of a restore by the tool that the operator has given up. */
-    private static void deleteStaged(Path own) {
-        try {
-            FileTree.delete(UnfinishedRestore.staging(own));
-        } catch (IOException e) {
-            LOG.warn("Cannot delete {}, which the backup tool has left. Delete it", UnfinishedRestore.staging(own), e);
         }
     }
 

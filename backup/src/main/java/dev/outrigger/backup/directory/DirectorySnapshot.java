@@ -5,7 +5,6 @@ import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.ShardSnapshot;
 import dev.outrigger.backup.spi.TableDescription;
-import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -84,7 +83,7 @@ record DirectorySnapshot(
             // Close the files first, since NFS cannot delete a directory that contains an open file.
             table.guard.releaseFor(List.of(table));
         } finally {
-            FileTree.delete(links);
+            table.leftovers.delete(links);
             table.openSnapshots.decrementAndGet();
         }
     }

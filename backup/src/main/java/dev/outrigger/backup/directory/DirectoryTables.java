@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.host.StagedTableAttributes;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayoutOwner;
+import dev.outrigger.backup.internal.host.UnfinishedRestore;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget;
@@ -16,7 +17,6 @@ import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.file.internal.DurableFile;
-import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogQueue;
@@ -110,7 +110,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     /** Set by {@link #recover}, before other threads see this object. */
     private Optional<DataDirectoryLock> lock = Optional.empty();
 
-    /** Whether the temporary files of the last process are removed. Guarded by {@link #staging}. */
+    /** Whether this process has looked for the temporary files of the last one. Guarded by {@link #staging}. */
     private boolean isClean;
 
     DirectoryTables(DirectoryTablesBuilder settings, DataDirectory data) {
@@ -231,6 +231,9 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
     void recover() throws IOException {
         lock = DataDirectoryLock.take(data.realOwn, settings.root);
         try {
+            if (lock.isPresent()) { // The operator may have given up a restore by the tool.
+                data.leftovers.delete(UnfinishedRestore.staging(data.own));
+            }
             for (Staging staged : staging.list()) {
                 exchange(staged.restore(), staged.table()).recover();
             }
@@ -365,10 +368,21 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
      * Removes the temporary files of the last process. Not done by {@link #recover}: where the file system has no locks, a second process of
      * the node calls that, and ends only when it finds the state directory in use.
      */
-    private void removeLeftovers() throws IOException {
+    private void removeLeftovers() {
         synchronized (staging) {
-            if (!isClean && Files.exists(temporary)) {
-                FileTree.clear(temporary);
+            if (isClean) {
+                return;
+            }
+            try {
+                data.leftovers.sweep(data.own);
+                if (Files.isDirectory(temporary) && RenamePermissionCheck.mayChange(temporary)) {
+                    // The directory stays, since a full disk has no room for a new one.
+                    data.leftovers.sweep(temporary).forEach(data.leftovers::delete);
+                } else {
+                    data.leftovers.delete(temporary);
+                }
+            } catch (IOException e) {
+                LOG.warn("The leftovers in {} cannot be listed. The node tries again at its next start", data.own, e);
             }
             isClean = true;
         }
@@ -624,7 +638,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
             Files.move(place, removed, StandardCopyOption.ATOMIC_MOVE);
         }
         spoiled.remove(new Staging(restore, table));
-        FileTree.delete(removed);
+        data.leftovers.delete(removed);
         guard.release();
         if (hasReplaced) {
             data.replaced.trim(table);

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.directory;
 
 import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.disk.OpenFiles;
 import dev.outrigger.backup.internal.disk.OpenFiles.Use;
 import dev.outrigger.backup.internal.host.ReplacedTables;
@@ -29,6 +30,7 @@ final class LiveTable {
     private static final int SHARE_OF_TIME = 20;
 
     final TableName name;
+    final Leftovers leftovers;
     final Path directory;
     final LockSafeFileCloser guard;
     final TableReopener reopening;
@@ -63,6 +65,7 @@ final class LiveTable {
         this.settings = data.settings;
         this.actions = data.actions;
         this.replaced = data.replaced;
+        this.leftovers = data.leftovers;
     }
 
     /** @param temporary a directory on the file system of the table */

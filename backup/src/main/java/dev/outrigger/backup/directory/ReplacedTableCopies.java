@@ -3,6 +3,7 @@ package dev.outrigger.backup.directory;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.directory.ReplacedTableFiles.Entry;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.host.ReplacedTables;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.RestoreId;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,9 +40,6 @@ final class ReplacedTableCopies implements ReplacedTables {
     /** Held while files are deleted, so that no thread gives up a copy for space that another one is about to free. */
     private final Object deleting = new Object();
 
-    /** The paths whose removal has failed. Each gets one warning, although each check tries it again. */
-    private final Set<Path> failed = ConcurrentHashMap.newKeySet();
-
     private volatile InstantSource clock = InstantSource.system();
 
     ReplacedTableCopies(DataDirectory data) {
@@ -58,6 +55,11 @@ final class ReplacedTableCopies implements ReplacedTables {
     @Override
     public boolean isClaimed() {
         return data.reopening.isClaimed();
+    }
+
+    @Override
+    public Leftovers leftovers() {
+        return data.leftovers;
     }
 
     @Override
@@ -249,9 +251,7 @@ final class ReplacedTableCopies implements ReplacedTables {
 
     private Optional<Path> giveUp(Copy copy) {
         try {
-            Path remains = files.giveUp(copy);
-            failed.remove(copy.directory());
-            return Optional.of(remains);
+            return Optional.of(files.giveUp(copy));
         } catch (IOException | UncheckedIOException e) {
             report(copy.directory(), e);
             return Optional.empty();
@@ -267,7 +267,6 @@ final class ReplacedTableCopies implements ReplacedTables {
     private void delete(Path remains) {
         try {
             files.delete(remains);
-            failed.remove(remains);
         } catch (IOException | UncheckedIOException e) {
             report(remains, e);
         }
@@ -277,11 +276,8 @@ final class ReplacedTableCopies implements ReplacedTables {
         // Another thread or the operator has been faster, or the node is closing.
         boolean isHarmless =
                 failure instanceof NoSuchFileException || Thread.currentThread().isInterrupted();
-        if (!isHarmless && failed.add(path)) {
-            LOG.warn(
-                    "The replaced table in {} cannot be removed. The node keeps trying, or you can delete it",
-                    path,
-                    failure);
+        if (!isHarmless) {
+            data.leftovers.report(path, failure);
         }
     }
 }

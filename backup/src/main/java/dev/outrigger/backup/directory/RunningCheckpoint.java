@@ -76,7 +76,7 @@ final class RunningCheckpoint {
         live.read();
         FileCopier copier = table.newCopier(temporary);
         space.begin(copier, live.bytes());
-        CheckpointDirectory directory = CheckpointDirectory.create(temporary, settings.process);
+        CheckpointDirectory directory = CheckpointDirectory.create(temporary, settings.process, table.leftovers);
         CheckpointSnapshotBuilder files =
                 new CheckpointSnapshotBuilder(settings, table, directory, live, copier, stale);
         long begin = settings.nanoTime.getAsLong();

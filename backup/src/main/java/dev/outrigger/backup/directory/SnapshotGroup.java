@@ -10,7 +10,6 @@ import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
-import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.Sentences;
 import java.io.Closeable;
@@ -205,9 +204,7 @@ final class SnapshotGroup implements Closeable {
     /** Removes the links and copies that belong to no snapshot. */
     @Override
     public void close() throws IOException {
-        for (SnapshotLinkDirectory links : begun.values()) {
-            FileTree.delete(links.directory);
-        }
+        begun.forEach((table, links) -> table.leftovers.delete(links.directory));
         if (!begun.isEmpty()) {
             tables.get(0).guard.release();
         }

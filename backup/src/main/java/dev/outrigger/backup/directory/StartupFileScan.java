@@ -144,8 +144,13 @@ final class StartupFileScan implements FilesAtStart {
     @Override
     public void forget() throws IOException {
         found = Optional.empty();
-        if (Files.deleteIfExists(file())) {
-            DurableFile.forceDirectory(data.own);
+        try {
+            if (Files.deleteIfExists(file())) {
+                DurableFile.forceDirectory(data.own);
+            }
+        } catch (IOException e) {
+            data.leftovers.report(file(), e);
+            throw e; // The next start would read the file, so the caller must not count it as gone.
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.outrigger.backup.directory;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.host.StoppedTables;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.RestoreId;
@@ -41,6 +42,11 @@ final class StoppedDataDirectory implements StoppedTables {
     @Override
     public Path own() {
         return data.realOwn;
+    }
+
+    @Override
+    public Leftovers leftovers() {
+        return data.leftovers;
     }
 
     @Override

@@ -3,7 +3,9 @@ package dev.outrigger.backup.store;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.disk.IoAction;
 import dev.outrigger.backup.store.StoreException.Kind;
+import dev.outrigger.log.Log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.UUID;
@@ -13,6 +15,8 @@ public final class StoreProbe {
 
     /** Begins the names of the objects of all probes. */
     public static final String PREFIX = "outrigger-probe-";
+
+    private static final Log LOG = Log.of("outrigger.backup");
 
     private static final int MAX_LEFTOVERS = 1_000;
 
@@ -27,7 +31,27 @@ public final class StoreProbe {
     /** Removes the objects of an earlier probe of the same owner whose process died. */
     public void removeLeftovers() throws IOException {
         for (StoredObject left : store.list(prefix, "", MAX_LEFTOVERS)) {
-            store.delete(left.name());
+            removeLeftover(left.name().value(), () -> store.delete(left.name()));
+        }
+    }
+
+    /** Removes the unfinished writes of such a probe. */
+    public void removeUnfinished() throws IOException {
+        removeLeftover("." + prefix + "*", () -> store.removeUnfinished(prefix, false));
+    }
+
+    /** Goes on unless the whole store fails. This probe uses new names, and finds out by itself whether the store deletes objects. */
+    private static void removeLeftover(String name, IoAction removal) throws IOException {
+        try {
+            removal.run();
+        } catch (StoreException e) {
+            if (!e.mayConcernOneObject()) {
+                throw e;
+            }
+            LOG.warn(
+                    "Cannot remove the old test file {} from a location. Backups go on, and you can delete it",
+                    name,
+                    e);
         }
     }
 

@@ -175,7 +175,7 @@ class ReplacedTableCopiesTest {
             restore(3);
             replaced.free();
         }
-        assertThat(log.events()).singleElement().asString().contains("cannot be removed");
+        assertThat(log.events()).singleElement().asString().contains("Cannot remove");
 
         start();
         try (TableSnapshot snapshot = tables.snapshot(ORDERS).orElseThrow()) {

@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
@@ -72,7 +73,8 @@ final class CompleteRestore {
                 },
                 new TestRestorePreemption(),
                 new KnownFiles(),
-                SetAsideTables.NONE);
+                SetAsideTables.NONE,
+                new Leftovers());
         RestoreRequest request = new RestoreRequest(
                 backup.id(), Location.parse(backup.location()), tables, RestoreMode.FAIL_IF_EXISTS, Map.of());
         new RestorePlans(plans)

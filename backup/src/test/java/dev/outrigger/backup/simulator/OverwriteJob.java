@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
 import dev.outrigger.backup.internal.operation.restore.OrphanedStaging;
@@ -97,7 +98,8 @@ final class OverwriteJob extends SimulatedJob {
                         simulation.reportDamage(node, damaged, new DamagedFile(file.name(), damage)),
                 new TestRestorePreemption(),
                 new KnownFiles(),
-                SetAsideTables.NONE);
+                SetAsideTables.NONE,
+                new Leftovers());
     }
 
     @Override

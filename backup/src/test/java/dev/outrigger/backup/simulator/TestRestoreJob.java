@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
@@ -81,7 +82,8 @@ final class TestRestoreJob extends RestoreJob {
                         simulation.reportDamage(node, damaged, new DamagedFile(file.name(), damage)),
                 new TestRestorePreemption(),
                 new KnownFiles(),
-                SetAsideTables.NONE);
+                SetAsideTables.NONE,
+                new Leftovers());
         for (ManifestTable table : backup.tables()) {
             if (table.status() == TableStatus.COMPLETED) {
                 BackupTable source = new BackupTable(backup.id(), table.name());

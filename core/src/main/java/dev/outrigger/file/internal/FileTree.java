@@ -27,7 +27,11 @@ public final class FileTree {
         }
     }
 
-    /** Deletes a file or a directory with its content. Does nothing if it does not exist. */
+    /**
+     * Deletes a file or a directory with its content. Does nothing if it does not exist.
+     *
+     * @throws IOException for the first file that stays; all others that can be deleted are gone
+     */
     public static void delete(Path root) throws IOException {
         if (Files.exists(root, NOFOLLOW_LINKS)) {
             delete(root, true);
@@ -40,33 +44,63 @@ public final class FileTree {
     }
 
     private static void delete(Path root, boolean withRoot) throws IOException {
-        Files.walkFileTree(root, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                // Only root can empty a read-only directory. If this fails, the deletion below says why.
-                if (!Files.isWritable(directory)) {
-                    directory.toFile().setWritable(true);
-                }
-                return FileVisitResult.CONTINUE;
-            }
+        Deletion deletion = new Deletion(root, withRoot);
+        Files.walkFileTree(root, deletion);
+        if (deletion.firstFailure != null) {
+            throw deletion.firstFailure;
+        }
+    }
 
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                Files.delete(file);
-                return FileVisitResult.CONTINUE;
-            }
+    /** Goes on after a failure, so that one file does not keep the space of all others. */
+    private static final class Deletion extends SimpleFileVisitor<Path> {
 
-            @Override
-            public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException failure)
-                    throws IOException {
-                if (failure != null) {
-                    throw failure;
-                }
-                if (withRoot || !directory.equals(root)) {
-                    Files.delete(directory);
-                }
-                return FileVisitResult.CONTINUE;
+        private final Path root;
+        private final boolean withRoot;
+        private @Nullable IOException firstFailure;
+
+        Deletion(Path root, boolean withRoot) {
+            this.root = root;
+            this.withRoot = withRoot;
+        }
+
+        @Override
+        public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+            // Only root can empty a read-only directory. If this fails, the deletion of its files says why.
+            if (!Files.isWritable(directory)) {
+                directory.toFile().setWritable(true);
             }
-        });
+            return FileVisitResult.CONTINUE;
+        }
+
+        @Override
+        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            return delete(file, null);
+        }
+
+        @Override
+        public FileVisitResult visitFileFailed(Path file, IOException failure) {
+            return postVisitDirectory(file, failure); // A directory that cannot be read may be empty.
+        }
+
+        @Override
+        public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException failure) {
+            return withRoot || !directory.equals(root) ? delete(directory, failure) : note(failure);
+        }
+
+        private FileVisitResult delete(Path path, @Nullable IOException unreadable) {
+            try {
+                Files.deleteIfExists(path);
+                return FileVisitResult.CONTINUE;
+            } catch (IOException e) {
+                return note(unreadable == null ? e : unreadable);
+            }
+        }
+
+        private FileVisitResult note(@Nullable IOException failure) {
+            if (firstFailure == null) {
+                firstFailure = failure;
+            }
+            return FileVisitResult.CONTINUE;
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.context;
 
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.host.ReplacedTables;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreTarget;
@@ -18,6 +19,7 @@ import dev.outrigger.text.Bounds;
  * @param priority stops test restores while a restore runs
  * @param knownFiles the immutable files that the node's backups have read; a restore removes the entries of its table
  * @param setAside the replaced tables, which go when a job needs their room
+ * @param leftovers all that this node cannot remove, also after backups
  */
 public record RestoreContext(
         String product,
@@ -29,7 +31,8 @@ public record RestoreContext(
         DamageListener damageListener,
         TestRestorePreemption priority,
         KnownFiles knownFiles,
-        SetAsideTables setAside) {
+        SetAsideTables setAside,
+        Leftovers leftovers) {
 
     /** @throws IllegalArgumentException if {@code parallelShards} is less than 1 */
     public RestoreContext {
@@ -52,7 +55,8 @@ public record RestoreContext(
                 damageListener,
                 priority,
                 knownFiles,
-                setAside);
+                setAside,
+                leftovers);
     }
 
     /** Returns the free space. If that is less than the wanted bytes, adds what the removal of replaced tables would free. */

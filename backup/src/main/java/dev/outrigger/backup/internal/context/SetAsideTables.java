@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.context;
 
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.host.CompositeTableLayout;
 import dev.outrigger.backup.internal.host.ReplacedTables;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.TableName;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -31,9 +31,9 @@ public final class SetAsideTables {
         this.isGuess = isGuess;
     }
 
-    /** Finds the directories of a target, before its node watches them, and gives them the node's clock. */
-    public static SetAsideTables of(RestoreTarget target, InstantSource clock) {
-        TableLayout layout = TableLayout.of(target);
+    /** Finds the directories of a target or a source, before its node watches them, and gives them the node's clock. */
+    public static SetAsideTables of(Object host, InstantSource clock) {
+        TableLayout layout = TableLayout.of(host);
         List<ReplacedTables> directories = layout.replacedTables();
         directories.forEach(directory -> directory.useClock(clock));
         return new SetAsideTables(directories, layout instanceof CompositeTableLayout);
@@ -43,6 +43,11 @@ public final class SetAsideTables {
         return directories.stream()
                 .filter(directory -> !isGuess || !directory.isClaimed())
                 .toList();
+    }
+
+    /** Returns what cannot be removed from each of these data directories. */
+    public List<Leftovers> leftovers() {
+        return directories().stream().map(ReplacedTables::leftovers).toList();
     }
 
     /** Returns the directory that would get the copy of a table; empty if a restore would set nothing aside. */

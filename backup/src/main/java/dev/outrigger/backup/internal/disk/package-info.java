@@ -1,4 +1,4 @@
-/** The lowest layer: syncs local files, and tells whether they have changed. */
+/** The lowest layer: syncs local files, tells whether they have changed, and removes leftovers. */
 @NullMarked
 package dev.outrigger.backup.internal.disk;
 

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.host;
 
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import java.util.Optional;
  * The copies of tables that restores of the node have replaced in one data directory. Of each table, the oldest and the newest stay for
  * {@link #MAX_AGE}. They go earlier, the newest first, if the volume is short of space.
  *
- * <p>No method fails for a fault of the disk: it is logged, and a later call tries again. Safe for use by many threads.
+ * <p>No method fails for a fault of the disk: it is reported to the {@link #leftovers}, and a later call tries again. Safe for use by many threads.
  */
 public interface ReplacedTables {
 
@@ -36,6 +37,9 @@ public interface ReplacedTables {
 
     /** Tells whether a node has these tables as its source or target. */
     boolean isClaimed();
+
+    /** Returns what cannot be removed from this data directory, whether it is a replaced table or a temporary file. */
+    Leftovers leftovers();
 
     /** Returns the copies, the newest first. */
     List<Copy> copies();

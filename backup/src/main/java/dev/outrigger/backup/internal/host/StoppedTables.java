@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.host;
 
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
@@ -28,6 +29,9 @@ public interface StoppedTables {
 
     /** Returns the directory of the library, which may not exist. */
     Path own();
+
+    /** Returns what cannot be removed from the directory of the library. */
+    Leftovers leftovers();
 
     /** Returns where the directory of the library would be if a node used the data directory with the other layout. */
     List<Path> ownOfOtherLayout() throws IOException;

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.job;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.job.missing.MissingItems;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
@@ -16,6 +17,7 @@ import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -46,6 +48,11 @@ public record JobServices(
 
     public RestorePlans plans() {
         return new RestorePlans(restore.plans());
+    }
+
+    /** Returns what the node cannot remove, as a warning for the result of a job. */
+    public Optional<String> leftoverWarning() {
+        return restore.leftovers().summary().map(Leftovers.Summary::text);
     }
 
     public SourceBackupProtection protection() {

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node;
 
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.job.queue.FileTaskStore;
 import dev.outrigger.backup.internal.job.queue.TaskStore;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
@@ -7,6 +8,7 @@ import dev.outrigger.backup.internal.operation.replacement.LineageFile;
 import dev.outrigger.backup.internal.operation.restore.FilePlanStore;
 import dev.outrigger.backup.internal.operation.restore.UnreadablePlanTracker;
 import dev.outrigger.backup.spi.PlanStore;
+import dev.outrigger.log.Log;
 import dev.outrigger.log.LogQueue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,12 +24,15 @@ import java.util.stream.Stream;
  *
  * @param plans stores the plans, in files or in a store of the host, which is not closed
  * @param lineage stores what the node knows of its data and its backups
+ * @param leftovers what cannot be removed from the state directory
  */
-public record JobStateStores(TaskStore tasks, UnreadablePlanTracker plans, LineageFile lineage)
+public record JobStateStores(TaskStore tasks, UnreadablePlanTracker plans, LineageFile lineage, Leftovers leftovers)
         implements AutoCloseable {
 
     /** The directory for the parts of large uploads, below the state directory. */
     public static final String PARTS = "parts";
+
+    private static final Log LOG = Log.of("outrigger.backup");
 
     private static final String TASKS = "tasks";
     private static final String PLANS = "plans";
@@ -57,13 +62,31 @@ public record JobStateStores(TaskStore tasks, UnreadablePlanTracker plans, Linea
             // Before the store of tasks has its first file, so that a crash does not make a new directory look used.
             lineage.begin(now);
         }
-        TaskStore tasks = openTasks(state.resolve(TASKS));
+        FileTaskStore tasks = openTasks(state.resolve(TASKS));
         try {
             PlanStore plans = hostPlans.isPresent() ? hostPlans.get() : FilePlanStore.open(state.resolve(PLANS));
-            return new JobStateStores(tasks, new UnreadablePlanTracker(plans), lineage);
+            Leftovers leftovers = new Leftovers();
+            leftovers.include(() -> List.of(tasks.leftovers()));
+            if (plans instanceof FilePlanStore files) {
+                leftovers.include(() -> List.of(files.leftovers()));
+            }
+            removeTemporaryFiles(state.resolve(PARTS), leftovers);
+            return new JobStateStores(tasks, new UnreadablePlanTracker(plans), lineage, leftovers);
         } catch (IOException | RuntimeException e) {
             tasks.close();
             throw e;
+        }
+    }
+
+    /** Removes the parts of uploads and the lists that an earlier process has left. The caller has locked the state directory. */
+    private static void removeTemporaryFiles(Path parts, Leftovers leftovers) {
+        try {
+            leftovers.sweep(parts).stream()
+                    .filter(file ->
+                            file.toString().endsWith(".part") || file.toString().endsWith(".list"))
+                    .forEach(leftovers::delete);
+        } catch (IOException e) {
+            LOG.warn("The temporary files in {} cannot be listed. The node tries again at its next start", parts, e);
         }
     }
 
@@ -79,7 +102,7 @@ public record JobStateStores(TaskStore tasks, UnreadablePlanTracker plans, Linea
     }
 
     /** Converts a failure to an {@link IOException}, because the host cannot catch an exception from a package that is not exported. */
-    private static TaskStore openTasks(Path directory) throws IOException {
+    private static FileTaskStore openTasks(Path directory) throws IOException {
         try {
             return FileTaskStore.open(directory);
         } catch (TaskStoreException e) {

@@ -68,7 +68,6 @@ public final class ObjectStoreFactory implements AutoCloseable {
         }
         if (connection.isEmpty()) {
             PartBuffers buffers = new PartBuffers(partDirectory, PartBuffers.MAX_PARTS);
-            buffers.removeLeftovers();
             connection = Optional.of(S3Connection.open(settings, buffers, S3Environment.ofProcess()));
         }
         return connection.get();

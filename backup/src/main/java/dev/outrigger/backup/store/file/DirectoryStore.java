@@ -422,7 +422,7 @@ public final class DirectoryStore implements ReportingStore {
 
     private StoreCapabilities probe(StoreProbe probe) throws IOException {
         probe.removeLeftovers();
-        removeUnfinished(probe.prefix(), false);
+        probe.removeUnfinished();
         ObjectName name = probe.newName();
         Closeable removal = () -> delete(name);
         try (removal) { // If both fail, the reason is that of the write.

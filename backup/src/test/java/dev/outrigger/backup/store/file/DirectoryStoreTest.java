@@ -17,6 +17,7 @@ import dev.outrigger.backup.store.StoreProbe;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.NeedsUnix;
+import dev.outrigger.testing.UndeletableFiles;
 import dev.outrigger.text.IoCause;
 import java.io.EOFException;
 import java.io.File;
@@ -187,6 +188,20 @@ class DirectoryStoreTest extends ObjectStoreContract {
         assertThat(store().stat(left)).isEmpty();
         assertThat(store().stat(anothers)).isPresent();
         assertThat(files()).containsExactly(anothers.value());
+    }
+
+    @Test
+    void aLeftoverThatCannotBeDeletedFailsNoProbe() throws Exception {
+        ObjectName left = new StoreProbe(store(), "node-1").newName();
+        write(left, HELLO);
+        try (UndeletableFiles undeletable = new UndeletableFiles(directory)) {
+            undeletable.protect(directory.resolve(left.value()));
+            undeletable.write(TemporaryFile.newPath(directory, left));
+
+            store().probe("node-1");
+
+            assertThat(files()).hasSize(2);
+        }
     }
 
     @Test

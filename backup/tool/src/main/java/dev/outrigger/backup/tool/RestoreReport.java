@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.host.SetAsideDirectory;
 import dev.outrigger.backup.internal.host.StoppedTables;
@@ -54,6 +55,7 @@ final class RestoreReport {
             output.note("The tables and " + PathArguments.show(tables.own())
                     + " belong to root. If the node runs as another user, make that user their owner.");
         }
+        noteLeftovers();
         noteSetAside(aside);
     }
 
@@ -74,7 +76,12 @@ final class RestoreReport {
     void failed(Optional<String> unfinished) {
         unfinished.ifPresent(
                 text -> output.note(Sentences.join("A restore is unfinished, so the node does not start", text)));
+        noteLeftovers();
         noteSetAside(Optional.empty());
+    }
+
+    private void noteLeftovers() {
+        tables.leftovers().summary().map(Leftovers.Summary::text).ifPresent(output::note);
     }
 
     /** Points to data that any restore has moved aside, since an earlier run may have been killed before it could report that. */

@@ -11,7 +11,6 @@ import dev.outrigger.backup.internal.operation.verify.BackupPart;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.DurableFile;
-import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -156,7 +155,7 @@ final class RestoreSteps {
     /** Deletes the staged files and the record. Before {@link #finish}, this gives the restore up. */
     void end() throws IOException {
         steps.accept("delete the staged files");
-        FileTree.delete(UnfinishedRestore.staging(tables.own()));
+        tables.leftovers().delete(UnfinishedRestore.staging(tables.own()));
         steps.accept("delete the record");
         Files.deleteIfExists(UnfinishedRestore.file(tables.own()));
         DurableFile.forceDirectory(tables.own());

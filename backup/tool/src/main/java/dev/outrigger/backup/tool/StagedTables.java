@@ -91,10 +91,24 @@ final class StagedTables {
 
     /** Deletes what is left of these tables, and all that other restores have staged. */
     void clear(List<TableName> incomplete) throws IOException {
+        Path root = UnfinishedRestore.staging(tables.own());
+        tables.leftovers().sweep(tables.own());
+        if (!(Files.isDirectory(root) && Files.isReadable(root) && Files.isWritable(root))) {
+            tables.leftovers().delete(root); // A tool that ran as another user may have left it.
+        }
         for (Staging staged : staging.list()) {
             if (!staged.restore().equals(restore.restore()) || incomplete.contains(staged.table())) {
                 steps.accept("clear " + staged.table());
-                staging.remove(staged.restore(), staged.table());
+                tables.leftovers().delete(staging.table(staged.restore(), staged.table()));
+            }
+        }
+        for (TableName table : incomplete) {
+            Path directory = staging.table(restore.restore(), table);
+            if (Files.exists(directory, NOFOLLOW_LINKS)) { // Old files must not become part of the table.
+                throw new ToolException(
+                        ExitCode.TARGET,
+                        PathArguments.show(directory) + " has files of an earlier run, and can be neither deleted nor"
+                                + " renamed. Delete it, and run the same command again.");
             }
         }
     }

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.context.knownfiles;
 
 import dev.outrigger.backup.internal.context.knownfiles.KnownFilesCache.Place;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.host.calendar.Schedule;
@@ -109,6 +110,11 @@ public final class KnownFiles {
     public void doubtAtStart(Function<TableName, Set<Long>> touched) {
         Map<TableName, Set<Long>> inodes = new HashMap<>();
         cache.doubt(table -> inodes.computeIfAbsent(table, touched));
+    }
+
+    /** Returns what cannot be removed from the cache. */
+    public Leftovers leftovers() {
+        return cache.leftovers;
     }
 
     /** Returns the number of known files. One that is known at two locations counts twice. */

@@ -4,19 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.file.internal.DurableFile;
-import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.IoCause;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +38,8 @@ final class KnownFilesCache {
 
     private static final String TEMPORARY = ".tmp";
     private static final String TABLE = "table-";
+
+    final Leftovers leftovers = new Leftovers();
 
     private final Optional<Path> root;
 
@@ -66,7 +67,7 @@ final class KnownFilesCache {
     /** Reads all shards of a place, and removes the files that cannot be used. */
     synchronized List<KnownShard> read(Place place) {
         List<KnownShard> shards = new ArrayList<>();
-        for (Path table : directory(place).map(KnownFilesCache::list).orElse(List.of())) {
+        for (Path table : directory(place).map(this::list).orElse(List.of())) {
             list(table).forEach(file -> read(place, file).ifPresent(shards::add));
         }
         return shards;
@@ -74,7 +75,7 @@ final class KnownFilesCache {
 
     private Optional<KnownShard> read(Place place, Path file) {
         // Opening a pipe would block.
-        if (Files.isRegularFile(file) && !file.toString().endsWith(TEMPORARY)) {
+        if (Files.isRegularFile(file) && !file.toString().endsWith(TEMPORARY) && isRemovable(file)) {
             try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
                 KnownShard shard = KnownShardCodec.decode(in);
                 if (file(place, shard).equals(Optional.of(file))) {
@@ -84,8 +85,13 @@ final class KnownFilesCache {
                 LOG.warn("The cache file {} cannot be used, so a backup reads all files of its shard once", file, e);
             }
         }
-        delete(file);
+        leftovers.delete(file);
         return Optional.empty();
+    }
+
+    /** A file that cannot be removed may have outlived a restore of its table, or a change record. */
+    private static boolean isRemovable(Path file) {
+        return Files.isWritable(file) && Files.isWritable(file.resolveSibling(""));
     }
 
     /** Replaces the file of a shard, which must not change meanwhile. */
@@ -103,8 +109,8 @@ final class KnownFilesCache {
             Files.move(temporary, file, ATOMIC_MOVE);
             isFailing = false;
         } catch (IOException e) {
-            delete(temporary);
-            delete(file); // It may have a checksum that a change record has outdated.
+            leftovers.delete(temporary);
+            leftovers.delete(file); // It may have a checksum that a change record has outdated.
             if (!isFailing) {
                 LOG.warn(
                         "{} Backups still work, but the first one after a restart reads all files.",
@@ -115,12 +121,12 @@ final class KnownFilesCache {
     }
 
     synchronized void remove(Place place, KnownShard shard) {
-        file(place, shard).ifPresent(KnownFilesCache::delete);
+        file(place, shard).ifPresent(leftovers::delete);
     }
 
     /** Removes a table at all places. */
     synchronized void remove(TableName table) {
-        places().forEach(place -> directory(place, table).ifPresent(KnownFilesCache::delete));
+        places().forEach(place -> directory(place, table).ifPresent(leftovers::delete));
     }
 
     /** Puts the files of a table in doubt at all places but one, also at those that this process has not loaded. */
@@ -128,7 +134,7 @@ final class KnownFilesCache {
         for (Place place : places()) {
             if (!place.equals(found)) {
                 directory(place, table)
-                        .map(KnownFilesCache::list)
+                        .map(this::list)
                         .orElse(List.of())
                         .forEach(file -> doubt(place, file, known -> true));
             }
@@ -145,7 +151,7 @@ final class KnownFilesCache {
     /** Puts the files with certain inodes in doubt at all places. Reads no shard of a table that has none. */
     synchronized void doubt(Function<TableName, Set<Long>> inodes) {
         for (Place place : places()) {
-            for (Path directory : directory(place).map(KnownFilesCache::list).orElse(List.of())) {
+            for (Path directory : directory(place).map(this::list).orElse(List.of())) {
                 Set<Long> touched = tableOf(directory).map(inodes).orElse(Set.of());
                 if (!touched.isEmpty()) {
                     list(directory).forEach(file -> doubt(place, file, known -> touched.contains(known.key.inode())));
@@ -184,20 +190,12 @@ final class KnownFilesCache {
     }
 
     /** Follows no link, since {@link #read} removes what it cannot use. */
-    private static List<Path> list(Path directory) {
+    private List<Path> list(Path directory) {
         try {
-            return Files.isDirectory(directory, NOFOLLOW_LINKS) ? FileTree.list(directory) : List.of();
-        } catch (IOException | UncheckedIOException e) {
+            return Files.isDirectory(directory, NOFOLLOW_LINKS) ? leftovers.sweep(directory) : List.of();
+        } catch (IOException e) {
             LOG.warn("The cache directory {} cannot be listed, so a backup reads all files once", directory, e);
             return List.of();
-        }
-    }
-
-    private static void delete(Path path) {
-        try {
-            FileTree.delete(path);
-        } catch (IOException e) {
-            LOG.debug("{} cannot be removed", path, e);
         }
     }
 }

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.disk.state;
 
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.file.internal.LockFile;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.IoCause;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -27,6 +27,7 @@ import java.util.function.ToLongFunction;
  *   {id}{suffix}              a document
  *   {id}{suffix}.unreadable   a document that could not be decoded, kept for the operator
  *   .{id}{suffix}.tmp         a document that is being written
+ *   leftover-{uuid}           what could not be deleted, see {@link Leftovers}
  *   .lock                     locked by the process that uses the directory
  * </pre>
  *
@@ -53,6 +54,7 @@ public final class DocumentStore<D> implements AutoCloseable {
     /** Guarded by this. */
     private boolean closed;
 
+    private final Leftovers leftovers = new Leftovers();
     private final AtomicLong unreadable = new AtomicLong();
     private final Set<Path> unreadableFiles = ConcurrentHashMap.newKeySet();
 
@@ -127,16 +129,14 @@ public final class DocumentStore<D> implements AutoCloseable {
     }
 
     private synchronized void readAll() throws IOException {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-            for (Path file : files) {
-                String name = file.getFileName().toString();
-                if (name.endsWith(format.suffix + TEMPORARY_SUFFIX)) {
-                    Files.deleteIfExists(file); // The process ended before the rename.
-                } else if (name.endsWith(format.suffix + UNREADABLE_SUFFIX)) {
-                    unreadableFiles.add(file);
-                } else if (name.endsWith(format.suffix)) {
-                    read(file, name.substring(0, name.length() - format.suffix.length()));
-                }
+        for (Path file : leftovers.sweep(directory)) {
+            String name = file.getFileName().toString();
+            if (name.endsWith(format.suffix + TEMPORARY_SUFFIX)) {
+                leftovers.delete(file); // The process ended before the rename.
+            } else if (name.endsWith(format.suffix + UNREADABLE_SUFFIX)) {
+                unreadableFiles.add(file);
+            } else if (name.endsWith(format.suffix)) {
+                read(file, name.substring(0, name.length() - format.suffix.length()));
             }
         }
     }
@@ -175,6 +175,11 @@ public final class DocumentStore<D> implements AutoCloseable {
     /** Returns how many documents could not be read when the store was opened. */
     public long unreadable() {
         return unreadable.get();
+    }
+
+    /** Returns what cannot be removed from the directory. */
+    public Leftovers leftovers() {
+        return leftovers;
     }
 
     /** Returns the file that a document is stored in. */
@@ -221,8 +226,8 @@ public final class DocumentStore<D> implements AutoCloseable {
     }
 
     /**
-     * Removes a document if this version is stored. The directory is not forced: after a crash of the machine the document may be there
-     * again.
+     * Removes a document if this version is stored. It may be there again at the next start: the directory is not forced, and a file that
+     * cannot be deleted only becomes one of the {@link #leftovers}.
      *
      * @return false if another version, or none, is stored
      */
@@ -231,7 +236,7 @@ public final class DocumentStore<D> implements AutoCloseable {
         if (version(id) != version) {
             return false;
         }
-        Files.deleteIfExists(file(id));
+        leftovers.delete(file(id));
         documents.remove(id);
         return true;
     }

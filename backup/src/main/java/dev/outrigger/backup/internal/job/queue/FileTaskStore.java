@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.job.queue;
 
 import dev.outrigger.backup.internal.disk.IoCall;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.disk.state.DocumentStore;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException.Reason;
 import dev.outrigger.backup.store.file.DiskErrors;
@@ -70,7 +71,7 @@ public final class FileTaskStore implements TaskStore {
         return access(Reason.NOT_WRITTEN, () -> tasks.put(task.id().value(), task));
     }
 
-    /** Removes a task. It may be there again after a crash of the machine: it is finished, and the queue removes it again. */
+    /** Removes a task. It may be there again at the next start: it is finished, and the queue removes it again. */
     @Override
     public boolean remove(Task task) {
         return access(Reason.NOT_WRITTEN, () -> tasks.remove(task.id().value(), task.version()));
@@ -92,6 +93,11 @@ public final class FileTaskStore implements TaskStore {
             return Reason.CLOSED;
         }
         return otherwise == Reason.NOT_WRITTEN && DiskErrors.isFull(e, directory) ? Reason.FULL : otherwise;
+    }
+
+    /** Returns what cannot be removed from the directory. */
+    public Leftovers leftovers() {
+        return tasks.leftovers();
     }
 
     @Override

@@ -29,7 +29,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The check {@code backup-upkeep}: fails while there is an {@link UpkeepProblem} at a location with a policy. Not critical, since the node serves its
+ * The check {@code backup-upkeep}: fails while there is an {@link UpkeepProblem} at a location with a policy, or a leftover. Not critical, since the node serves its
  * data all the same. It stores nothing: the location and the records of the node tell it everything again after a restart. Safe for use by many threads.
  */
 public final class UpkeepCheck implements HealthCheck {
@@ -54,6 +54,7 @@ public final class UpkeepCheck implements HealthCheck {
     private final AllTablesLostDetector lostTables;
     private final StoredBackupService storedBackups;
     private final JobDeadlines deadlines;
+    private final LeftoverMonitor leftovers;
     private final HangingJobs hanging = new HangingJobs();
 
     /**
@@ -80,6 +81,7 @@ public final class UpkeepCheck implements HealthCheck {
                         .toList();
         this.unlessPaused = RecurringJob.of(services.policies());
         this.started = started;
+        this.leftovers = new LeftoverMonitor(services.restore().leftovers(), services.nanoTime());
     }
 
     /** Returns the jobs whose records the check needs, beyond the history of the queue. */
@@ -93,6 +95,7 @@ public final class UpkeepCheck implements HealthCheck {
     public HealthResult check() {
         if (started.getAsBoolean()) {
             locations.forEach(MonitoredLocation::startIfDue);
+            leftovers.retryIfDue();
         }
         BackgroundCall.join(scans(), PATIENCE);
         lostTables.askIfDue();
@@ -105,6 +108,7 @@ public final class UpkeepCheck implements HealthCheck {
             each.problems().ifPresentOrElse(problems::addAll, () -> notes.add(each.location() + " is not read yet"));
         }
         problems.addAll(checkJobs());
+        leftovers.problem().ifPresent(problems::add);
         // Each of thousands of tables can shrink at once, and the result has room for a few problems.
         problems.sort(Comparator.comparing(UpkeepProblem::isSafeguard));
         HealthResult result = problems.isEmpty() ? HealthResult.healthy() : failure(problems);
@@ -203,6 +207,8 @@ public final class UpkeepCheck implements HealthCheck {
         calls.forEach(BackgroundCall::cancel);
         lostTables.call().close();
         calls.add(lostTables.call());
+        leftovers.call().close();
+        calls.add(leftovers.call());
         BackgroundCall.joinClosed(calls, closeStores);
     }
 }

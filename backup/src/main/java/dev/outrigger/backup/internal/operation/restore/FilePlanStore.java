@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.operation.restore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.disk.state.DocumentStore;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.spi.PlanStore;
@@ -49,6 +50,11 @@ public final class FilePlanStore implements PlanStore, AutoCloseable {
      */
     public static FilePlanStore open(Path directory) throws IOException {
         return new FilePlanStore(DocumentStore.open(directory, FORMAT));
+    }
+
+    /** Returns what cannot be removed from the directory. */
+    public Leftovers leftovers() {
+        return plans.leftovers();
     }
 
     private static byte[] encode(StoredPlan plan) {

@@ -15,6 +15,7 @@ import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.OtherProcess;
 import dev.outrigger.testing.Timeouts;
+import dev.outrigger.testing.UndeletableFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -148,6 +149,20 @@ class FileTaskStoreTest {
             assertReason(Reason.NOT_WRITTEN, () -> store.put(TaskTransitions.canceled(task("one"), TIME)));
             assertThat(store.find(new TaskId("one")).orElseThrow().state()).isEqualTo(TaskState.PENDING);
             assertThat(Files.readString(directory().resolve("one.json"))).contains("pending");
+        }
+    }
+
+    @Test
+    void aRecordThatCannotBeDeletedIsForgottenAndNamed() throws IOException {
+        try (UndeletableFiles undeletable = new UndeletableFiles(parent);
+                FileTaskStore store = FileTaskStore.open(directory())) {
+            store.put(task("one"));
+            undeletable.protect(directory().resolve("one.json"));
+
+            assertThat(store.remove(task("one"))).isTrue();
+
+            assertThat(store.load()).isEmpty();
+            assertThat(store.leftovers().summary().orElseThrow().cause()).contains("one.json");
         }
     }
 

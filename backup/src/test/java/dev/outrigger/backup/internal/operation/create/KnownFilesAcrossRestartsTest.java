@@ -15,6 +15,7 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.testing.NeedsUnix;
+import dev.outrigger.testing.UndeletableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -251,6 +252,21 @@ class KnownFilesAcrossRestartsTest {
         node.restart();
         assertThat(node.backUp()).containsExactly("a", "b");
         assertThat(records()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCacheFileThatCannotBeDeletedIsNamedAndNeverUsed(boolean isRestored) throws Exception {
+        try (UndeletableFiles undeletable = new UndeletableFiles(directory)) {
+            undeletable.protect(cacheFile("t"));
+            if (isRestored) {
+                node.known.forget(new TableName("t"));
+            }
+            a.rot();
+            node.restart();
+            assertThat(node.backUp()).containsExactly("a", "b");
+            assertThat(node.known.leftovers().summary()).isPresent();
+        }
     }
 
     @Test

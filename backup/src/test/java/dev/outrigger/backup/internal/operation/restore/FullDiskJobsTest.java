@@ -16,6 +16,7 @@ import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
@@ -156,7 +157,8 @@ class FullDiskJobsTest {
                 (location, backup, file, reason) -> {},
                 new TestRestorePreemption(),
                 new KnownFiles(),
-                SetAsideTables.NONE);
+                SetAsideTables.NONE,
+                new Leftovers());
         RestoreRequest request =
                 new RestoreRequest(ID, TestRepository.MEMORY, List.of(), RestoreMode.OVERWRITE, Map.of());
         RestorePlan plan = new RestorePlanner(context, repository(store), (table, shard) -> true)

@@ -13,6 +13,7 @@ import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.disk.IoAction;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.repository.ParallelRequests;
@@ -64,7 +65,8 @@ class PrefetchingRestoreTest {
                 (location, id, file, reason) -> reported.add(file.name()),
                 new TestRestorePreemption(),
                 new KnownFiles(),
-                SetAsideTables.NONE);
+                SetAsideTables.NONE,
+                new Leftovers());
         new RestorePlans(fixture.plans)
                 .create(new RestorePlanner(context, repository(store), (table, shard) -> true)
                         .plan(RESTORE, RestoreFixture.request(RestoreMode.OVERWRITE), DryRunDepth.METADATA));

@@ -18,6 +18,7 @@ import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
@@ -125,7 +126,13 @@ public final class RestoreFixture {
                 (location, backup, file, reason) -> {},
                 new TestRestorePreemption(),
                 new KnownFiles(),
-                SetAsideTables.NONE);
+                SetAsideTables.NONE,
+                new Leftovers());
+    }
+
+    /** Returns the context of a node that has no plans. */
+    public static RestoreContext context(RestoreTarget target) {
+        return context(target, new MemoryPlanStore(), 1);
     }
 
     public static RestoreRequest request(RestoreMode mode) {

@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.spi.PlanStore;
@@ -259,7 +260,8 @@ class RestorePlannerTest {
                 (location, backup, file, reason) -> {},
                 new TestRestorePreemption(),
                 new KnownFiles(),
-                SetAsideTables.NONE);
+                SetAsideTables.NONE,
+                new Leftovers());
     }
 
     @Test
