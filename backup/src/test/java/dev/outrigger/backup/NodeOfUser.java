@@ -50,10 +50,14 @@ record NodeOfUser(TestSidecar sidecar, String location) {
         Files.write(Path.of("answers"), answers);
     }
 
-    private String run(String step) {
+    private String run(String step) throws Exception {
         String[] words = step.split(" ", -1);
         return switch (words[0]) {
             case "list" -> send(Method.GET, "/backups?location=" + location, "");
+            case "check" -> {
+                sidecar.checks.get("backup-tables").check();
+                yield sidecar.checks.get("backup-upkeep").check().message().orElse("well");
+            }
             case "backup" -> job("/backup?wait=0", ",\"rule\":\"default\",\"backup_id\":\"" + words[1] + "\"");
             case "restore" -> job("/restore", ",\"backup_id\":\"" + words[1] + "\",\"restore_mode\":\"overwrite\"");
             default -> job(step, "");

@@ -59,6 +59,28 @@ class PermissionsTest {
     }
 
     @Test
+    void aDirectoryOfRootInAReplacedTableStopsNoJobAfterARestart() throws Exception {
+        shell("install -d -m 700 -o 7001 backups");
+        table("7001/one", "7001:7001", "770");
+        shell("mkdir 7001/one/of-root; echo dump > 7001/one/of-root/file");
+        assertCompleted(node(7001, "022", "one", "backup b1", "restore b1"));
+        // The copy is given up, as after 7 days. Release 0.7.0 has left such a table among the temporary files.
+        shell(
+                "cd 7001/.one.outrigger; cp -a set-aside/*/* temporary/old; for copy in set-aside/*/*; do mv $copy $copy.removed; done");
+
+        List<String> answers = node(7001, "022", "one", "check", "backup b2", "restore b2");
+
+        assertCompleted(answers.subList(1, 3));
+        assertThat(answers)
+                .allSatisfy(answer ->
+                        assertThat(answer).contains("Cannot remove", "temporary/leftover-", "permission is denied"));
+        assertThat(answers.getLast()).contains(".removed: permission is denied");
+        shell("chown -R 7001 7001");
+        assertThat(node(7001, "022", "one", "backup b3", "restore b3", "check").getLast())
+                .isEqualTo("well");
+    }
+
+    @Test
     void theGroupCopiesBackupsAndAnotherUserReplacesTheNode() throws Exception {
         shell("install -d -m 2770 -g 7100 backups; install -d -m 2770 -o 7002 -g 7100 7002/one");
         table("7001/one", "7001:7001", "770");

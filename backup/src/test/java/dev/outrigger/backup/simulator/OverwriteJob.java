@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
 import dev.outrigger.backup.internal.operation.restore.OrphanedStaging;
 import dev.outrigger.backup.internal.operation.restore.PlannedTable;
+import dev.outrigger.backup.internal.operation.restore.RestoreFixture;
 import dev.outrigger.backup.internal.operation.restore.RestoreMode;
 import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
@@ -221,7 +222,7 @@ final class OverwriteJob extends SimulatedJob {
                         .abort("the job has ended"));
             }
             Map<?, ?> settled = tables.contents();
-            OrphanedStaging.remove(tables, any -> false);
+            OrphanedStaging.remove(RestoreFixture.context(tables), any -> false);
             if (!tables.contents().equals(settled)) {
                 throw new Violation("a cleanup changes live tables", tables.contents());
             }

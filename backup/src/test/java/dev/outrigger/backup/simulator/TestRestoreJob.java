@@ -16,6 +16,7 @@ import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.operation.restore.BackupTable;
 import dev.outrigger.backup.internal.operation.restore.OrphanedStaging;
+import dev.outrigger.backup.internal.operation.restore.RestoreFixture;
 import dev.outrigger.backup.internal.operation.restore.TableTestRestore;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.spi.RestoreId;
@@ -60,7 +61,7 @@ final class TestRestoreJob extends RestoreJob {
     SimulatedProcess.Work attempt(MemoryStore store, boolean last) {
         // A node removes what a dead process has staged when it starts, whatever becomes of the job.
         if (inNewProcess) {
-            OrphanedStaging.remove(new TestTables(volume), restore -> false);
+            OrphanedStaging.remove(RestoreFixture.context(new TestTables(volume)), restore -> false);
         }
         beginAgain(node.newProcess().newToken());
         return super.attempt(store, last);
@@ -146,7 +147,7 @@ final class TestRestoreJob extends RestoreJob {
         super.end();
         try {
             TestTables tables = new TestTables(volume);
-            OrphanedStaging.remove(tables, restore -> false);
+            OrphanedStaging.remove(RestoreFixture.context(tables), restore -> false);
             if (!tables.contents().equals(live)) {
                 throw new Violation("a rehearsal changes live tables", tables.contents());
             }

@@ -10,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
@@ -98,6 +99,8 @@ public final class SnapshotSpaceLimit {
         private volatile JobControl job = JobControl.NONE;
         private volatile boolean waitsForRoom;
         private volatile int count;
+
+        private volatile boolean hasFailedToClose;
 
         /** The last measurement. It is reused for a while, since a backup can have thousands of tables. */
         private Look lastLook = new Look(0, 0, true);
@@ -198,18 +201,27 @@ public final class SnapshotSpaceLimit {
             }
         }
 
-        /** Closes a snapshot. Only logs a failure, because the data that was read is correct. */
+        /** Closes a snapshot. A failure is only a {@linkplain #closeWarning warning}, because the data that was read is correct. */
         public void close(TableSnapshot snapshot) {
             synchronized (open) {
                 try {
                     snapshot.close();
                 } catch (Exception e) {
                     LOG.warn("A snapshot could not be closed", e);
+                    hasFailedToClose = true;
                 } finally {
                     open.remove(snapshot);
                     count = open.size();
                 }
             }
+        }
+
+        /** Warns of snapshots that the host has failed to close. They are no leftovers of a check, since nobody can tell when they are gone. */
+        public Optional<String> closeWarning() {
+            return hasFailedToClose
+                    ? Optional.of("The application could not close a snapshot, so its files may still take space."
+                            + " Repair the cause that the node's log names.")
+                    : Optional.empty();
         }
 
         /** Called when all snapshots are closed. The backup may open others later. */

@@ -85,7 +85,8 @@ public final class BackupTask extends JobAttempt {
         CrossAttemptState snapshots = waiting.resume(control.task().id());
         BackupOutcome outcome = new RestoreSpaceForecast(
                         services, control.task().id())
-                .addWarning(new ShrunkTableWarning(services, request.location()).addTo(write(snapshots)));
+                .addWarning(new ShrunkTableWarning(services, request.location())
+                        .addTo(withLeftovers(write(snapshots), snapshots)));
         BackupResult result = BackupResult.of(outcome, control.task().id(), snapshots.statistics());
         if (outcome.outcome() == JobOutcome.FAILED) {
             throw failed(SavedAttemptData.ended(result.encode()), describeFailure(outcome));
@@ -107,6 +108,13 @@ public final class BackupTask extends JobAttempt {
             services.metrics().at(request.location()).recordChange();
         }
         return new TaskResult(Optional.of(new String(result.encode(), UTF_8)));
+    }
+
+    /** Adds what cannot be removed. Called when the snapshots are closed, since they may be among it. */
+    private BackupOutcome withLeftovers(BackupOutcome outcome, CrossAttemptState snapshots) {
+        BackupOutcome closed =
+                snapshots.space().closeWarning().map(outcome::withWarning).orElse(outcome);
+        return services.leftoverWarning().map(closed::withWarning).orElse(closed);
     }
 
     private BackupOutcome write(CrossAttemptState snapshots) throws IOException, RejectedRequestException, TaskFailure {

@@ -26,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An attempt at the job of a restore whose plan is stored. A single node runs the plan in it, and the coordinator of a cluster follows the plan.
@@ -137,7 +138,8 @@ public abstract class RestoreTask extends JobAttempt {
                         outcome(tables).label(),
                         table -> services.restore().setAside().find(restore, table)),
                 Optional.of(new BackupReference(plan.backup(), plan.location())),
-                List.copyOf(warnings));
+                Stream.concat(warnings.stream(), services.leftoverWarning().stream())
+                        .toList());
         control.save(SavedAttemptData.ended(result.encode()));
         recorded = Optional.of(result);
         release(plan, tables);

@@ -273,10 +273,13 @@ public final class TestRestoreTask extends StoredBackupTask {
         return result(backup, BY_READING, 0);
     }
 
-    private static TaskResult result(Manifest backup, String provenBy, long compared) {
-        return TaskResult.of(json -> json.field("backup_id", backup.id().clientId())
-                .field("proven_by", provenBy)
-                .field("shards", backup.shardCount())
-                .field("compared_shards", compared));
+    private TaskResult result(Manifest backup, String provenBy, long compared) {
+        return TaskResult.of(json -> {
+            json.field("backup_id", backup.id().clientId())
+                    .field("proven_by", provenBy)
+                    .field("shards", backup.shardCount())
+                    .field("compared_shards", compared);
+            services.leftoverWarning().ifPresent(warning -> json.strings("warnings", List.of(warning)));
+        });
     }
 }

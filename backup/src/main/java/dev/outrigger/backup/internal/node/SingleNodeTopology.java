@@ -173,7 +173,7 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
             RestorePlans.Listing found = plans.list();
             Set<RestoreId> planned = new HashSet<>(found.unreadable());
             found.plans().forEach(plan -> planned.add(plan.restore()));
-            OrphanedStaging.remove(services.restore().target(), planned::contains);
+            OrphanedStaging.remove(services.restore(), planned::contains);
             for (RestorePlan plan : found.plans()) {
                 recover(plan);
             }

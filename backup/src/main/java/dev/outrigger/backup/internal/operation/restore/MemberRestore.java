@@ -531,10 +531,11 @@ public final class MemberRestore {
     private void commit(StagedTable staged) throws Exception {
         // Forget them first: the call may take effect and still fail, and new files may reuse old names and inodes.
         context.knownFiles().forget(staged.table());
-        HostPauseRecorder.callHost(context.target(), () -> {
-            context.target().commit(staged);
-            return true;
-        });
+        context.leftovers()
+                .withoutRetries(() -> HostPauseRecorder.callHost(context.target(), () -> {
+                    context.target().commit(staged);
+                    return true;
+                }));
     }
 
     private boolean isInPlace(RestorePlan plan, PlannedTable table) throws Exception {

@@ -157,16 +157,7 @@ public final class SingleNodeRestore {
 
     private void drop(Staging key) {
         boolean hasReplaced = context.setAside().hasReplaced(restore, key.table());
-        try {
-            context.target().drop(restore, key.table());
-        } catch (Exception e) {
-            // The table is live. The next start finds the rest, because it belongs to no plan.
-            LOG.warn(
-                    "Restore {}: the replaced files of table {} could not be set aside or removed. The node tries again at its next start.",
-                    restore,
-                    key.table(),
-                    e);
-        }
+        new StagedFiles(context, key).drop();
         if (hasReplaced) {
             replaced.add(key.table());
             reportRemoved(List.of(key.table()));
@@ -191,17 +182,8 @@ public final class SingleNodeRestore {
         }
     }
 
-    /** Removes what is staged for a table. If that fails, the next start removes it. */
     private void removeStaged(Staging key) {
-        try {
-            member.abort(key);
-        } catch (Exception e) {
-            LOG.warn(
-                    "Restore {}: the downloaded files of table {} could not be removed. The node tries again at its next start.",
-                    restore,
-                    key.table(),
-                    e);
-        }
+        new StagedFiles(context, key).remove(() -> member.abort(key));
     }
 
     /**

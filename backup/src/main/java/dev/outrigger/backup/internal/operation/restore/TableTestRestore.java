@@ -15,9 +15,9 @@ import dev.outrigger.backup.internal.format.manifest.TableMetadata;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable;
-import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.Sentences;
@@ -65,6 +65,8 @@ public final class TableTestRestore {
      * @throws IOException if the store fails
      */
     public boolean run(ManifestTable table, List<ManifestShard> shards) throws IOException, RejectedRequestException {
+        StagedFiles staged = new StagedFiles(context, new Staging(id, table.name()));
+        staged.reuse();
         context.priority().testRestoreBegins();
         Retries.Condition priority = context.priority().giveWay(control);
         try (priority) {
@@ -90,7 +92,7 @@ public final class TableTestRestore {
             LOG.warn("Test restore {}: table {} could not be restored beside the live tables", id, table.name(), e);
             throw failed(TableException.explain("It could not be written or opened beside the live tables", e));
         } finally {
-            remove(table.name());
+            staged.abort();
             context.priority().testRestoreEnds();
         }
     }
@@ -149,13 +151,5 @@ public final class TableTestRestore {
     private RejectedRequestException failed(String reason) {
         return new RejectedRequestException(
                 Reason.UNUSABLE, Sentences.join("Table " + source.name() + " has failed the test restore", reason));
-    }
-
-    private void remove(TableName table) {
-        try {
-            context.target().abort(id, table);
-        } catch (Exception e) {
-            LOG.warn("Test restore {}: files of table {} are left until the next start", id, table, e);
-        }
     }
 }

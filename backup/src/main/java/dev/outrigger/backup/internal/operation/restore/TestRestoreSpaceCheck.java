@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.operation.restore.RestorePlanner.LocalShard
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
 import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ public final class TestRestoreSpaceCheck {
                 long reserve = reserve(context, id, table, shards);
                 require(table, needed, reserve, context.obtainableBytes(needed + reserve));
             } finally {
-                context.target().abort(id, table);
+                new StagedFiles(context, new Staging(id, table)).abort();
             }
         }
     }

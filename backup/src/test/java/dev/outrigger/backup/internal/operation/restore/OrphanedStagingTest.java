@@ -37,7 +37,7 @@ class OrphanedStagingTest {
             fixture.tables.stage(new RestoreId("older"), RestoreFixture.OTHER, 0);
             var before = fixture.tables.contents();
             fixture.plans.remove(RestoreFixture.RESTORE);
-            OrphanedStaging.remove(fixture.tables, restore -> false);
+            OrphanedStaging.remove(RestoreFixture.context(fixture.tables), restore -> false);
             assertThat(fixture.tables.staged()).as("after %d", after).isEmpty();
             assertThat(fixture.tables.contents()).isEqualTo(before);
             fixture.assertOldOrNew("after " + after, backup);
@@ -55,7 +55,7 @@ class OrphanedStagingTest {
                 steps.add(step);
             }
         });
-        OrphanedStaging.remove(fixture.tables, restore -> false);
+        OrphanedStaging.remove(RestoreFixture.context(fixture.tables), restore -> false);
         assertThat(steps).contains("abort").doesNotContain("drop");
     }
 
@@ -71,7 +71,7 @@ class OrphanedStagingTest {
                 }
             }
         });
-        OrphanedStaging.remove(fixture.tables, restore -> false);
+        OrphanedStaging.remove(RestoreFixture.context(fixture.tables), restore -> false);
         assertThat(fixture.tables.staged()).hasSize(1);
     }
 
@@ -84,7 +84,7 @@ class OrphanedStagingTest {
         fixture.clearFaults();
         var staged = fixture.tables.staged();
         assertThat(staged).isNotEmpty();
-        OrphanedStaging.remove(fixture.tables, RestoreFixture.RESTORE::equals);
+        OrphanedStaging.remove(RestoreFixture.context(fixture.tables), RestoreFixture.RESTORE::equals);
         assertThat(fixture.tables.staged()).isEqualTo(staged);
     }
 }

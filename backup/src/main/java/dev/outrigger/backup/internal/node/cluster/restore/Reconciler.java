@@ -213,8 +213,7 @@ public final class Reconciler {
         planned.addAll(found.unreadable());
         if (orphanRemovalPending && !workers.isBusyExcept(planned)) {
             workers.forgetExcept(planned);
-            OrphanedStaging.remove(
-                    context.target(), restore -> planned.contains(restore) || node.isTestRestore(restore));
+            OrphanedStaging.remove(context, restore -> planned.contains(restore) || node.isTestRestore(restore));
             orphanRemovalPending = false;
         }
     }
