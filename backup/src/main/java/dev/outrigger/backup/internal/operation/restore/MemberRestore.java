@@ -440,18 +440,7 @@ public final class MemberRestore {
         }
         // The host of a cluster may have put the table in place when another member called it.
         context.knownFiles().forget(key.table());
-        try {
-            context.target().drop(key.restore(), key.table());
-        } catch (Exception e) {
-            Interrupts.throwIfInterrupted(e);
-            // The table is in place, so no backup or restore must wait for this. The end of the plan makes the files
-            // orphans.
-            LOG.warn(
-                    "Restore {}: the replaced files of table {} could not be removed yet",
-                    key.restore(),
-                    key.table(),
-                    e);
-        }
+        new StagedFiles(context, key).drop();
         plans.update(key.restore(), current -> current.with(key.table(), live -> live.withSwapped(self)));
         metadataCache.remove(key);
     }
@@ -586,17 +575,15 @@ public final class MemberRestore {
         backups.forget(restore -> !staging.contains(restore));
     }
 
-    /** Removes the files of a table that is withdrawn or superseded. This member may have put it in place all the same. */
-    public void discard(Staging key) throws Exception {
-        if (context.target().isInPlace(key.restore(), key.table())) {
-            context.target().drop(key.restore(), key.table());
-        }
-        abort(key);
+    /** Removes the files of a table that is withdrawn or superseded. This member may have put it in place all the same. Never fails. */
+    public void discard(Staging key) {
+        metadataCache.remove(key);
+        new StagedFiles(context, key).removeOrphaned();
     }
 
-    /** Removes the staged files of a table that is abandoned. */
-    public void abort(Staging key) throws Exception {
+    /** Removes the staged files of a table that is abandoned. Never fails. */
+    public void abort(Staging key) {
         metadataCache.remove(key);
-        context.target().abort(key.restore(), key.table());
+        new StagedFiles(context, key).abort();
     }
 }

@@ -151,7 +151,7 @@ public final class SingleNodeRestore {
             case STAGING, STAGED, SKIPPED, WITHDRAWN, SUPERSEDED -> {}
         }
         if (settled.isAbandoned()) {
-            removeStaged(key);
+            member.abort(key);
         }
     }
 
@@ -182,10 +182,6 @@ public final class SingleNodeRestore {
         }
     }
 
-    private void removeStaged(Staging key) {
-        new StagedFiles(context, key).remove(() -> member.abort(key));
-    }
-
     /**
      * Settles all tables that are not live as failed, and removes their staged files. No attempt follows.
      *
@@ -211,7 +207,7 @@ public final class SingleNodeRestore {
             if (table.state() == TableState.LIVE) {
                 drop(key);
             } else if (table.isAbandoned()) {
-                removeStaged(key);
+                member.abort(key);
             }
         }
         return aborted;

@@ -22,7 +22,7 @@ public record StagedFiles(RestoreContext context, Staging key) {
         remove(this::dropOrAbort);
     }
 
-    void remove(Leftovers.Removal removal) {
+    private void remove(Leftovers.Removal removal) {
         context.leftovers().remove(name(), removal, this::dropOrAbort);
     }
 

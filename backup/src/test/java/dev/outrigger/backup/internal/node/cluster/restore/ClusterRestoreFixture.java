@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import dev.outrigger.backup.internal.disk.Leftovers;
 
 /**
  * Three members of a cluster in one thread. They reconcile in turn, and do their work at once. Each is a process with its own directory,
@@ -100,6 +101,7 @@ public final class ClusterRestoreFixture {
         private Optional<Reconciler> reconciler = Optional.empty();
         private FaultInjector faults = FaultInjector.none();
         private Executor executor = Runnable::run;
+        private Leftovers leftovers = new Leftovers();
         boolean followsRestore;
         boolean hasCanceledJob;
 
@@ -142,7 +144,9 @@ public final class ClusterRestoreFixture {
                     }
                 }
             });
-            reconciler = Optional.of(new Reconciler(context(view), this, this, executor, executor, clock));
+            RestoreContext context = context(view);
+            leftovers = context.leftovers();
+            reconciler = Optional.of(new Reconciler(context, this, this, executor, executor, clock));
         }
 
         /** Ends the process, and starts another whose other work runs on the given executor. */
@@ -184,7 +188,10 @@ public final class ClusterRestoreFixture {
         /** Reconciles once, unless the process is dead. The process may die meanwhile. */
         void reconcile() {
             try {
-                reconciler.ifPresent(Reconciler::reconcile);
+                reconciler.ifPresent(running -> {
+                    leftovers.retry();
+                    running.reconcile();
+                });
             } catch (FaultInjector.SimulatedCrash e) {
                 kill();
             }

@@ -250,6 +250,11 @@ final class RestoreSimulation {
                         && everMembers.stream().noneMatch(member -> member.engine.switched.contains(key))) {
                     violations.add(key + " is completed, but no member has restored it");
                 }
+                for (SimulatedMember member : members) {
+                    if (table.lateSwaps().contains(member.self()) && member.engine.behaviors.get(plan.restore()) != Behavior.SWITCHES_LATE) {
+                        violations.add(key + " was withdrawn although " + member.self() + " had switched");
+                    }
+                }
                 boolean isWithdrawn = table.state() == TableState.WITHDRAWN;
                 cover(
                         Event.REFUSED,
@@ -307,6 +312,10 @@ final class RestoreSimulation {
             assertThat(areAllReady())
                     .as("ready after a cancel, since no member has switched")
                     .isTrue();
+        }
+        if (members.stream().flatMap(member -> member.engine.behaviors.values().stream())
+                .noneMatch(Set.of(Behavior.FAILS_FOR_EVER, Behavior.SWITCHES_LATE)::contains)) {
+            assertThat(areAllReady()).as("ready after a cancel, since all members can switch").isTrue();
         }
         if (!areAllReady()) {
             assertThat(MembersBehindText.of(allPlans(), any(), restore -> false).orElse(""))

@@ -37,6 +37,25 @@ class RestoreWorkersTest {
     }
 
     @Test
+    void aSuccessorNeitherStagesNorSwapsWhileTheCommitOfItsPredecessorRuns() {
+        List<Runnable> started = new ArrayList<>();
+        ManualClock clock = new ManualClock();
+        RestoreWorkers workers = new RestoreWorkers(started::add, started::add, clock, clock, bytes -> {}, JobControl::retries);
+        Staging successor = new Staging(new RestoreId("r2"), new TableName("orders"));
+        workers.start(new Staging(new RestoreId("r1"), successor.table()), Kind.SWAP, control -> {});
+
+        workers.start(successor, Kind.SWAP, control -> {});
+        workers.start(successor, Kind.STAGE, control -> {});
+
+        assertThat(workers.isBusy(successor)).isFalse();
+        assertThat(workers.obstacle(successor.restore()).orElseThrow()).contains("restart this member");
+        started.removeFirst().run();
+        workers.start(successor, Kind.STAGE, control -> {});
+        assertThat(workers.isBusy(successor)).isTrue();
+        assertThat(workers.obstacle(successor.restore())).isEmpty();
+    }
+
+    @Test
     void aDownloadThatBeginsAgainGivesAHeartbeatOnlyWhenItGetsFurther() {
         ManualClock clock = new ManualClock();
         RestoreWorkers workers =

@@ -161,6 +161,7 @@ final class SimulatedMember implements ShardPlacement, Reconciler.Node {
     }
 
     void doAllWork() {
+        process.run(process.context.leftovers()::retry);
         while (isAlive() && !(process.work.isEmpty() && process.downloads.isEmpty())) {
             download();
             work(0);
