@@ -17,4 +17,14 @@ public interface ShardSnapshot {
      * @throws Exception if they cannot be listed; the backup of this table fails
      */
     List<ShardFile> files() throws Exception;
+
+    /**
+     * Lists the directories that a restore must create although they have no files, with paths as in {@link ShardFile#path}. A directory
+     * that has content may be listed too. The default is none. The paths of the empty ones may have 300,000 characters together.
+     *
+     * @throws Exception if they cannot be listed; the backup of this table fails
+     */
+    default List<String> emptyDirectories() throws Exception {
+        return List.of();
+    }
 }

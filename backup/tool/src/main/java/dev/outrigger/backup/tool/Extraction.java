@@ -152,7 +152,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
         descriptions.put(metadata.name(), metadata.description());
     }
 
-    /** Tells whether a table can be one of {@code DirectoryTables}. Only those have empty directories and modes. */
+    /** Tells whether a table can be one of {@code DirectoryTables}. Only those list empty directories and modes in their metadata. */
     static boolean canBeDirectory(ManifestTable table) {
         return table.shardIds().equals(Set.of(0));
     }
@@ -166,7 +166,7 @@ final class Extraction implements PartReceiver, AutoCloseable {
         return file.isEmpty()
                 ? all
                 : all.filtered((path, bytes) -> {
-                    boolean wanted = path.equals(file.get());
+                    boolean wanted = path.equals(file.get()) && !path.endsWith("/");
                     if (wanted) {
                         fileFound = true;
                     }

@@ -3,6 +3,7 @@ package dev.outrigger.backup.tool;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.format.archive.ArchiveHeader;
+import dev.outrigger.backup.internal.format.archive.EmptyDirectories;
 import dev.outrigger.backup.internal.format.archive.KnownFileSkipping;
 import dev.outrigger.backup.internal.format.archive.ShardArchiveWriter;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
@@ -68,6 +69,7 @@ final class TestBackups {
     Optional<Instant> lockedUntil = Optional.empty();
     String product = "notes";
     TableDescription description = TableDescription.NONE;
+    List<String> emptyDirectories = List.of();
 
     private Instant time = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -110,7 +112,14 @@ final class TestBackups {
                 ArchiveSummary summary = new ShardArchiveWriter(new Compression(1, 0), recipients, TransferControl.NONE)
                         .write(
                                 out,
-                                new ArchiveHeader(product, "1.0", time, writer, table, shard),
+                                new ArchiveHeader(
+                                        product,
+                                        "1.0",
+                                        time,
+                                        writer,
+                                        table,
+                                        shard,
+                                        EmptyDirectories.of(emptyDirectories, files)),
                                 files,
                                 KnownFileSkipping.NONE);
                 written.add(ManifestShard.of(shard, archive, summary, recipients, writer, Optional.empty()));

@@ -37,7 +37,7 @@ public abstract class ArchiveDestination {
         /**
          * Tells whether the destination gets a file.
          *
-         * @param path within the shard
+         * @param path within the shard; that of an empty directory ends with a slash
          * @throws IOException ends the reading
          */
         boolean accepts(String path, long bytes) throws IOException;
@@ -55,6 +55,13 @@ public abstract class ArchiveDestination {
             }
 
             @Override
+            void createDirectory(String name) throws IOException {
+                if (filter.accepts(name + "/", 0)) {
+                    accepted.createDirectory(name);
+                }
+            }
+
+            @Override
             void sync() throws IOException, InterruptedException {
                 accepted.sync();
             }
@@ -68,6 +75,9 @@ public abstract class ArchiveDestination {
 
     /** Creates a file. The caller writes and closes it before it creates the next file. */
     abstract OutputStream create(ArchivedFile file) throws IOException;
+
+    /** Creates an empty directory. */
+    void createDirectory(String name) throws IOException {}
 
     /** Waits until all created files are on the disk. */
     void sync() throws IOException, InterruptedException {}

@@ -23,7 +23,20 @@ public record ArchiveHeader(
         Instant createdAt,
         String nodeId,
         TableName table,
-        ShardDescription shard) {
+        ShardDescription shard,
+        EmptyDirectories emptyDirectories) {
+
+    /** Creates the header of a shard without empty directories. */
+    public ArchiveHeader(
+            String product,
+            String productVersion,
+            Instant createdAt,
+            String nodeId,
+            TableName table,
+            ShardDescription shard) {
+        this(product, productVersion, createdAt, nodeId, table, shard, EmptyDirectories.NONE);
+    }
+
     /** Writes the description of a shard, except its id. The metadata of a table contains the same fields. */
     public static void write(JsonWriter json, ShardDescription shard) {
         shard.name().ifPresent(name -> json.field("name", name));

@@ -59,6 +59,16 @@ final class DirectoryDestination extends ArchiveDestination {
         }
     }
 
+    @Override
+    void createDirectory(String name) throws IOException {
+        try {
+            RestorePathMapper.resolve(root, name, "directory");
+            createDirectories(name);
+        } catch (IOException e) {
+            throw FileFailures.at(root, e);
+        }
+    }
+
     private OutputStream createFile(ArchivedFile archived) throws IOException {
         syncLargeFile();
         String name = archived.name().value();

@@ -14,7 +14,7 @@ import java.util.List;
  * The first entry of an archive: its metadata, and the first list of files.
  *
  * @param files the files that follow, in the order of the archive
- * @param isContinued whether the archive has further lists
+ * @param isContinued whether the archive may have further lists
  */
 record HeaderDocument(ArchiveHeader header, List<ArchivedFile> files, boolean isContinued) {
 
@@ -26,6 +26,10 @@ record HeaderDocument(ArchiveHeader header, List<ArchivedFile> files, boolean is
     /** The version of archives with further lists, so that earlier readers name the version as the problem. */
     private static final int CONTINUED_FORMAT_VERSION = 2;
 
+    /** The version of archives with empty directories, which earlier readers would lose. Such an archive may have further lists. */
+    private static final int DIRECTORIES_FORMAT_VERSION = 3;
+
+    private static final String EMPTY_DIRECTORIES = "empty_directories";
     private static final String COMPRESSION = "zstd";
 
     /** The maximum length of a document. Earlier versions have written one list for up to 200,000 files. */
@@ -65,13 +69,24 @@ record HeaderDocument(ArchiveHeader header, List<ArchivedFile> files, boolean is
     }
 
     private void write(JsonWriter json) {
-        json.field("format_version", isContinued ? CONTINUED_FORMAT_VERSION : FORMAT_VERSION)
+        json.field("format_version", version())
                 .field("product", header.product())
                 .field("product_version", header.productVersion())
                 .field("created_at", header.createdAt())
                 .field("compression", COMPRESSION)
                 .object("shard", this::writeShard);
+        if (header.emptyDirectories().count() > 0) {
+            json.strings(EMPTY_DIRECTORIES, header.emptyDirectories().paths());
+        }
         FileList.write(json, files);
+    }
+
+    /** Returns the lowest version that can hold the archive. */
+    private int version() {
+        if (header.emptyDirectories().count() > 0) {
+            return DIRECTORIES_FORMAT_VERSION;
+        }
+        return isContinued ? CONTINUED_FORMAT_VERSION : FORMAT_VERSION;
     }
 
     private void writeShard(JsonWriter json) {
@@ -98,7 +113,7 @@ record HeaderDocument(ArchiveHeader header, List<ArchivedFile> files, boolean is
 
     private static HeaderDocument decode(JsonObject json, FileList.Parser listed) throws CorruptArchiveException {
         long version = json.longValue("format_version");
-        if (version != FORMAT_VERSION && version != CONTINUED_FORMAT_VERSION) {
+        if (version < FORMAT_VERSION || version > DIRECTORIES_FORMAT_VERSION) {
             throw CorruptArchiveException.newerFormat(ENTRY_NAME, version);
         }
         if (!json.string("compression").equals(COMPRESSION)) {
@@ -111,8 +126,9 @@ record HeaderDocument(ArchiveHeader header, List<ArchivedFile> files, boolean is
                 Instant.parse(json.string("created_at")),
                 shard.string("node_id"),
                 new TableName(shard.string("table")),
-                description(shard));
-        return new HeaderDocument(header, listed.files(json), version == CONTINUED_FORMAT_VERSION);
+                description(shard),
+                new EmptyDirectories(json.optionalStrings(EMPTY_DIRECTORIES).orElse(List.of())));
+        return new HeaderDocument(header, listed.files(json), version >= CONTINUED_FORMAT_VERSION);
     }
 
     private static ShardDescription description(JsonObject json) {

@@ -41,6 +41,7 @@ public final class ShardArchiveReader {
 
     private final Set<String> directories = new HashSet<>();
 
+    private EmptyDirectories emptyDirectories = EmptyDirectories.NONE;
     private long listedFiles;
     private long reportedBytes;
 
@@ -102,6 +103,10 @@ public final class ShardArchiveReader {
 
     private ArchiveHeader extractAll() throws IOException, InterruptedException {
         HeaderDocument document = readHeader();
+        emptyDirectories = document.header().emptyDirectories();
+        for (String directory : emptyDirectories.paths()) {
+            destination.createDirectory(directory);
+        }
         extractGroup(document.files());
         Optional<TarEntry> next = archive.next();
         while (next.isPresent()) {
@@ -187,6 +192,7 @@ public final class ShardArchiveReader {
         for (ArchivedFile file : files) {
             try {
                 names.add(file.name());
+                emptyDirectories.requireNoDirectory(file.name());
             } catch (IllegalArgumentException e) {
                 throw CorruptArchiveException.inEntry(HeaderDocument.ENTRY_NAME, e);
             }
@@ -227,13 +233,14 @@ public final class ShardArchiveReader {
         }
     }
 
-    /** Accepts a directory that contains a listed file. It is created with the file. */
+    /** Accepts a directory that is listed as empty, or contains a listed file. Neither needs its entry to be created. */
     private void checkDirectory(TarEntry entry, ExpectedFiles files) throws CorruptArchiveException {
         EntryName name = parseName(
                 entry.name().endsWith("/")
                         ? entry.name().substring(0, entry.name().length() - 1)
                         : entry.name());
-        if (entry.bytes() != 0 || !files.isDirectory(name.value()) || !directories.add(name.value())) {
+        boolean isListed = emptyDirectories.contains(name) || files.isDirectory(name.value());
+        if (entry.bytes() != 0 || !isListed || !directories.add(name.value())) {
             throw new CorruptArchiveException(
                     "the archive has the directory " + name + " twice, with content, or without a file in it");
         }

@@ -64,6 +64,9 @@ public final class ShardArchiveWriter {
         for (ShardFile file : files) {
             raw += file.bytes() + MAX_BYTES_PER_FILE + (long) file.path().length() * MAX_BYTES_PER_CHARACTER;
         }
+        for (String directory : header.emptyDirectories().paths()) {
+            raw += MAX_BYTES_PER_FILE + (long) directory.length() * MAX_BYTES_PER_CHARACTER;
+        }
         return raw + raw / COMPRESSION_OVERHEAD;
     }
 
@@ -137,6 +140,9 @@ public final class ShardArchiveWriter {
         List<ShardFile> group = nextGroup(rest);
         byte[] first = new HeaderDocument(header, list(group), rest.hasNext()).encode();
         archive.writeMetadataEntry(HeaderDocument.ENTRY_NAME, first);
+        for (String directory : header.emptyDirectories().paths()) {
+            archive.writeDirectory(directory); // So that tar creates it too.
+        }
         sink.separate();
         FileListChecksums checksums = writeFiles(archive, reading, group, skipping);
         while (rest.hasNext()) {

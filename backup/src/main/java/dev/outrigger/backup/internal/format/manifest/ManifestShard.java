@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param node the node that wrote the archive
  * @param pieces present if the backup is incremental
  * @param replicas the members that had the shard; empty on a single node, and in backups of earlier versions
+ * @param emptyDirectories the number of empty directories in the archive
  */
 public record ManifestShard(
         int id,
@@ -32,7 +33,8 @@ public record ManifestShard(
         long entries,
         String node,
         Optional<ShardPieces> pieces,
-        Optional<ReplicaDigest> replicas) {
+        Optional<ReplicaDigest> replicas,
+        long emptyDirectories) {
 
     /** @throws IllegalArgumentException if a number is negative */
     public ManifestShard {
@@ -43,7 +45,7 @@ public record ManifestShard(
         }
     }
 
-    /** Creates an entry that names no replicas. */
+    /** Creates an entry without replicas and empty directories. */
     public ManifestShard(
             int id,
             Optional<String> name,
@@ -52,11 +54,16 @@ public record ManifestShard(
             long entries,
             String node,
             Optional<ShardPieces> pieces) {
-        this(id, name, file, rawBytes, entries, node, pieces, Optional.empty());
+        this(id, name, file, rawBytes, entries, node, pieces, Optional.empty(), 0);
     }
 
     public ManifestShard withReplicas(ReplicaDigest digest) {
-        return new ManifestShard(id, name, file, rawBytes, entries, node, pieces, Optional.of(digest));
+        return new ManifestShard(
+                id, name, file, rawBytes, entries, node, pieces, Optional.of(digest), emptyDirectories);
+    }
+
+    public ManifestShard withEmptyDirectories(long count) {
+        return new ManifestShard(id, name, file, rawBytes, entries, node, pieces, replicas, count);
     }
 
     /** Returns the shard as messages name it: {@code 7}, or {@code 7 (orders-3)}. */
@@ -92,6 +99,9 @@ public record ManifestShard(
         name.ifPresent(text -> json.field("name", text));
         file.write(json);
         json.field("raw_bytes", rawBytes).field("entries", entries).field("node", node);
+        if (emptyDirectories > 0) {
+            json.field("empty_directories", emptyDirectories);
+        }
         replicas.ifPresent(digest -> json.field("replicas", digest.hex()));
         pieces.ifPresent(known -> known.write(json));
     }
@@ -113,6 +123,7 @@ public record ManifestShard(
                 json.longValue("entries"),
                 json.string("node"),
                 series.map(known -> ShardPieces.read(json, known)),
-                json.optionalString("replicas").map(ReplicaDigest::new));
+                json.optionalString("replicas").map(ReplicaDigest::new),
+                json.optionalLong("empty_directories").orElse(0));
     }
 }

@@ -166,7 +166,8 @@ public final class ShardBackup {
                 createdAt,
                 context.nodeId(),
                 table,
-                shard.description());
+                shard.description(),
+                shard.emptyDirectories());
         return new Target(
                 header,
                 shard.files(),
@@ -297,12 +298,13 @@ public final class ShardBackup {
         stored.requireBytes(summary.bytes());
         control.shardDone();
         ManifestShard entry = ManifestShard.of(
-                target.header().shard(),
-                target.name(),
-                summary,
-                repository.files().recipients(),
-                context.nodeId(),
-                pieces);
+                        target.header().shard(),
+                        target.name(),
+                        summary,
+                        repository.files().recipients(),
+                        context.nodeId(),
+                        pieces)
+                .withEmptyDirectories(target.header().emptyDirectories().count());
         listener.written(target.header().shard(), entry, stored);
     }
 

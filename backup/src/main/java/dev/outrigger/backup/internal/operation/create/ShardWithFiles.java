@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.operation.create;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.context.ParallelCalls;
+import dev.outrigger.backup.internal.format.archive.EmptyDirectories;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.ShardSnapshot;
@@ -18,11 +19,7 @@ import java.util.stream.Stream;
  *
  * @param files all files of the shard. This is the host's own list, which may create its elements lazily
  */
-public record ShardWithFiles(ShardSnapshot snapshot, List<ShardFile> files) {
-
-    public ShardWithFiles {
-        requireNonNull(files, "files");
-    }
+public record ShardWithFiles(ShardSnapshot snapshot, List<ShardFile> files, EmptyDirectories emptyDirectories) {
 
     /**
      * Lists the files of several shards at once. There can be thousands of files, and nothing is written until all are listed.
@@ -33,7 +30,10 @@ public record ShardWithFiles(ShardSnapshot snapshot, List<ShardFile> files) {
     public static List<ShardWithFiles> list(List<? extends ShardSnapshot> shards, int parallelShards) throws Exception {
         List<Callable<ShardWithFiles>> work = new ArrayList<>();
         for (ShardSnapshot shard : shards) {
-            work.add(() -> new ShardWithFiles(shard, shard.files()));
+            work.add(() -> {
+                List<ShardFile> files = requireNonNull(shard.files(), "files");
+                return new ShardWithFiles(shard, files, EmptyDirectories.of(shard.emptyDirectories(), files));
+            });
         }
         return new ParallelCalls("list", parallelShards).run(work);
     }

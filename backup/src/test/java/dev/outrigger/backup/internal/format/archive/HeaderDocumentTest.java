@@ -35,11 +35,11 @@ class HeaderDocumentTest {
     @Test
     void aLaterVersionIsDistinguishedFromADamagedDocument() {
         String later =
-                text().replace("\"format_version\":1", "\"format_version\":3").replace("\"b/c\"", "\"../c\"");
+                text().replace("\"format_version\":1", "\"format_version\":4").replace("\"b/c\"", "\"../c\"");
 
         assertThatThrownBy(() -> HeaderDocument.decode(later.getBytes(UTF_8)))
                 .isInstanceOf(CorruptArchiveException.class)
-                .hasMessageContaining("format_version 3, which only a later version can read");
+                .hasMessageContaining("format_version 4, which only a later version can read");
     }
 
     private static String text() {

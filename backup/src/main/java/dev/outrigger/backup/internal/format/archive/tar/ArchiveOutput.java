@@ -19,6 +19,11 @@ public final class ArchiveOutput {
         endFile(document.length);
     }
 
+    public void writeDirectory(String name) throws IOException {
+        sink.beginEntry(name, counted(TarHeaderEncoder.directoryHeader(name)), 0);
+        endFile(0);
+    }
+
     /** Begins a file. Exactly the given number of content bytes follows. */
     public void beginFile(String name, long bytes) throws IOException {
         sink.beginEntry(name, counted(layout.header(name, bytes)), bytes);

@@ -16,6 +16,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 final class TarHeaderEncoder {
 
     private static final int OWNER_ONLY = 0600;
+    private static final int OWNER_ONLY_DIRECTORY = 0700;
 
     /** A block from the library without name and length. Setting them takes a tenth of the time that the library needs for a new block. */
     private static final byte[] EMPTY_HEADER = emptyHeader();
@@ -46,6 +47,10 @@ final class TarHeaderEncoder {
         return block;
     }
 
+    static byte[] directoryHeader(String name) throws IOException {
+        return buildWithLibrary(name + "/", 0);
+    }
+
     private static byte[] buildWithLibrary(String name, long bytes) throws IOException {
         ByteArrayOutputStream blocks = new ByteArrayOutputStream(TarHeader.BYTES);
         @SuppressWarnings("resource") // Closing it would write the end of the tar. It holds no resource.
@@ -60,7 +65,7 @@ final class TarHeaderEncoder {
     private static TarArchiveEntry entry(String name, long bytes) {
         TarArchiveEntry entry = new TarArchiveEntry(name);
         entry.setSize(bytes);
-        entry.setMode(OWNER_ONLY);
+        entry.setMode(entry.isDirectory() ? OWNER_ONLY_DIRECTORY : OWNER_ONLY);
         entry.setIds(0, 0);
         entry.setNames("", "");
         entry.setLastModifiedTime(FileTime.fromMillis(0));
