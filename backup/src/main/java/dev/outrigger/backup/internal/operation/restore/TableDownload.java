@@ -10,6 +10,7 @@ import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable.StagedShard;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.FileTree;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Downloads the shards of one table to the staging directories of the host. Used by one thread. */
@@ -50,14 +52,29 @@ public final class TableDownload {
         void require(long bytes) throws Exception;
     }
 
-    /** Tells whether all files of a shard are staged. The host may have lost them, and an incomplete shard must not go live. */
+    /** Tells whether all files and empty directories of a shard are staged. The host may have lost them, and an incomplete shard must not go live. */
     public boolean isStaged(ManifestShard shard) throws Exception {
-        try (Stream<Path> files = Files.walk(stagingDirectory(shard.id()))) {
-            return files.filter(path -> Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS))
-                            .count()
-                    == shard.entries();
+        Path root = stagingDirectory(shard.id());
+        // DirectoryTables adds empty directories that the archive does not have.
+        return count(root, path -> Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) == shard.entries()
+                && (shard.emptyDirectories() == 0
+                        || count(root, TableDownload::isEmptyDirectory) >= shard.emptyDirectories());
+    }
+
+    private static long count(Path root, Predicate<Path> which) throws IOException {
+        try (Stream<Path> paths = Files.walk(root)) {
+            return paths.skip(1).filter(which).count();
         } catch (UncheckedIOException e) {
             throw e.getCause();
+        }
+    }
+
+    private static boolean isEmptyDirectory(Path path) {
+        try {
+            return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
+                    && FileTree.list(path).isEmpty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
