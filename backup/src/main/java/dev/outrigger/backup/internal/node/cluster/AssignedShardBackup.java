@@ -65,7 +65,8 @@ public final class AssignedShardBackup {
             JobControl control,
             AlreadyWrittenShards earlier,
             LastReadLock lock) {
-        this.earlier = earlier;
+        // Those shards are from other cuts.
+        this.earlier = request.isOneCut() ? AlreadyWrittenShards.of(List.of()) : earlier;
         this.context = context;
         this.request = request;
         this.repository = repository;
@@ -84,12 +85,17 @@ public final class AssignedShardBackup {
      * @throws Exception if the host fails
      */
     public ShardBackupResult run(SnapshotSpaceLimit.Share space) throws Exception {
+        if (request.isOneCut() != context.source().needsOneCut()) {
+            throw new BackupConflictException(
+                    "This member and the coordinator disagree on whether the shards of a table must be from one"
+                            + " snapshot of the cluster. Run the same version of the application on all members, and repeat the request.");
+        }
         fence.requireLocked();
         series = findBases();
         space.awaitRoom();
         Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
         Optional<TableSnapshot> snapshot = HostPauseRecorder.callHost(
-                context.source(), () -> context.source().snapshot(request.table()));
+                context.source(), () -> context.source().snapshot(request.table(), request.snapshot()));
         if (snapshot.isEmpty()) {
             return new ShardBackupResult(TableDescription.NONE, List.of(), request.shards());
         }

@@ -1,23 +1,32 @@
 package dev.outrigger.backup.internal.node.cluster;
 
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
 import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.host.HostPauseRecorder;
+import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.operation.create.AttemptContext;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
 import dev.outrigger.backup.internal.operation.create.MemberFailedException;
 import dev.outrigger.backup.internal.operation.create.RunningTables;
+import dev.outrigger.backup.internal.operation.create.SnapshotAttempts;
 import dev.outrigger.backup.internal.operation.create.TableBackup;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
+import dev.outrigger.backup.spi.BackupSource;
+import dev.outrigger.backup.spi.SnapshotAttempt;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.log.Log;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -36,15 +45,26 @@ import java.util.UUID;
  * </pre>
  *
  * <p>A member that was declared dead and continues later cannot do harm, because nobody else writes under its names. What it wrote in vain is
- * removed after the commit. Used by one thread, once.
+ * removed after the commit. If the source needs one cut, no shard is assigned again: the whole table begins anew, with another instance.
+ * Used by one thread, once.
  */
 public final class ClusterTableBackup implements ShardAssignments.Work {
+
+    static final int MAX_CUTS = 3;
+
+    /** About ten seconds, in which the engine can notice that a member has died or returned. */
+    private static final int PAUSES_BETWEEN_CUTS = 20;
+
+    private static final Log LOG = Log.of("outrigger.backup");
 
     private final MemberClient members;
     private final TableName table;
     private final Set<Integer> shards;
     private final AttemptContext attempt;
     private final TableBackup backup;
+
+    /** For the first request of each shard. */
+    private final SnapshotAttempt snapshot;
 
     /** The shards that members have written so far. */
     private final Map<Integer, WrittenShard> written = new TreeMap<>();
@@ -53,6 +73,9 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
 
     /** The names for the first request of each shard. */
     private BackupNames names;
+
+    /** When the cut was begun, if there is one. The members open their parts only later. */
+    private Optional<Instant> cutAt = Optional.empty();
 
     /** What was reported as transferred. */
     private long reportedBytes;
@@ -66,6 +89,7 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
         this.shards = shards;
         this.attempt = attempt;
         this.backup = new TableBackup(table, attempt);
+        this.snapshot = SnapshotAttempts.next(attempt.request().id());
         this.names = new BackupNames(attempt.request().id());
     }
 
@@ -103,7 +127,7 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
             @Override
             public Optional<ManifestTable> write(TableName table, AttemptContext attempt, RunningTables running)
                     throws Exception {
-                return Optional.of(new ClusterTableBackup(members, table, shards(members, table), attempt).write());
+                return Optional.of(writeTable(members, table, attempt));
             }
         };
     }
@@ -117,14 +141,69 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
         }
     }
 
-    private ManifestTable write() throws IOException, InterruptedException, MemberFailedException {
-        if (shards.isEmpty()) {
-            return ManifestTable.failed(
-                    table, "The cluster has no shards of this table. Check its name, and whether it has been dropped.");
+    private static ManifestTable writeTable(MemberClient members, TableName table, AttemptContext attempt)
+            throws IOException, InterruptedException, MemberFailedException {
+        for (int cut = 1; ; cut++) {
+            Set<Integer> shards = shards(members, table);
+            if (shards.isEmpty()) {
+                return ManifestTable.failed(
+                        table,
+                        "The cluster has no shards of this table. Check its name, and whether it has been dropped.");
+            }
+            ClusterTableBackup writer = new ClusterTableBackup(members, table, shards, attempt);
+            Optional<String> setback = writer.writeShards();
+            if (setback.isEmpty()) {
+                return writer.finish();
+            }
+            if (cut == MAX_CUTS) {
+                throw new MemberFailedException(Sentences.join(
+                        "None of " + MAX_CUTS + " snapshots of the cluster could be backed up whole", setback.get()));
+            }
+            attempt.control()
+                    .log(Sentences.join("Table " + table + " needs a new snapshot of the cluster", setback.get()));
+            for (int i = 0; i < PAUSES_BETWEEN_CUTS; i++) {
+                attempt.control().throwIfStopped();
+                members.pause();
+            }
         }
+    }
+
+    /** Returns why the table needs another cut; empty if all shards are written. */
+    private Optional<String> writeShards() throws IOException, InterruptedException, MemberFailedException {
         names = backup.lockNames(shards.stream().sorted().toList());
         attempt.control().phase("table " + table, 0, shards.size());
-        new ShardAssignments(members, table, shards).run(this, attempt.control());
+        BackupSource source = attempt.context().source();
+        if (!source.needsOneCut()) {
+            new ShardAssignments(members, table, shards).run(this, attempt.control());
+            return Optional.empty();
+        }
+        Optional<String> failure = takeCut(source);
+        return failure.isPresent()
+                ? failure
+                : new ShardAssignments(members, table, shards).runOnce(this, attempt.control());
+    }
+
+    /** Returns why the host has failed; empty if it has not. */
+    private Optional<String> takeCut(BackupSource source) throws IOException {
+        cutAt = Optional.of(attempt.context().clock().instant().truncatedTo(ChronoUnit.MILLIS));
+        try {
+            return HostPauseRecorder.callHost(source, () -> {
+                source.takeCut(table, snapshot);
+                return Optional.empty();
+            });
+        } catch (Exception e) {
+            Interrupts.throwIfInterrupted(e);
+            LOG.warn(
+                    "Backup {}: the snapshot {} of table {} has failed",
+                    attempt.request().id(),
+                    snapshot.name(),
+                    table,
+                    e);
+            return Optional.of(TableException.explain("The application cannot take a snapshot of its cluster", e));
+        }
+    }
+
+    private ManifestTable finish() throws IOException, MemberFailedException {
         if (!written.keySet().equals(shards)) {
             throw new IllegalStateException(
                     "The members have written the shards " + written.keySet() + " instead of " + shards + ".");
@@ -140,7 +219,7 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
         return backup.finish(
                 metadata.encode(),
                 written.values().stream().map(WrittenShard::entry).toList(),
-                firstSnapshot());
+                cutAt.or(this::firstSnapshot));
     }
 
     /** Returns when the first snapshot began; empty unless all members report it. The backup contains everything written before that time. */
@@ -167,7 +246,9 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
                 suffix,
                 attempt.repository().files().recipients(),
                 attempt.series(),
-                false);
+                false,
+                again ? SnapshotAttempts.next(request.id()) : snapshot,
+                cutAt.isPresent());
     }
 
     /** Each backup of a series can add one piece group to a shard. */

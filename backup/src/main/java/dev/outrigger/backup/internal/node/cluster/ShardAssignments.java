@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /** Tracks which member writes or tests which shard of a table, and how long each other shard has been unassigned. Used by one thread. */
 final class ShardAssignments {
@@ -72,6 +73,9 @@ final class ShardAssignments {
 
     /** When the coordinator or a member was last seen to wait for the store. That does not count as time without a leader. */
     private Instant waitedAt = Instant.MIN;
+
+    /** Why a shard would have to be assigned a second time. */
+    private Optional<String> setback = Optional.empty();
 
     ShardAssignments(MemberClient members, TableName table, Set<Integer> shards) {
         this.members = members;
@@ -186,6 +190,22 @@ final class ShardAssignments {
      * @throws StoreException if the store refuses a member, or fails it too often: the job then ends or waits as on a single node
      */
     void run(Work work, JobControl control) throws IOException, InterruptedException, MemberFailedException {
+        run(work, control, () -> false);
+    }
+
+    /**
+     * Assigns each shard only once, and otherwise works like {@link #run(Work, JobControl)}.
+     *
+     * @return why a shard was not written; empty if all were
+     */
+    Optional<String> runOnce(Work work, JobControl control)
+            throws IOException, InterruptedException, MemberFailedException {
+        run(work, control, () -> setback.isPresent());
+        return setback;
+    }
+
+    private void run(Work work, JobControl control, BooleanSupplier givesUp)
+            throws IOException, InterruptedException, MemberFailedException {
         Retries.Condition renewal = control.retries().onlyWhile(KEEP_ALIVE_INTERVAL, this::keepAlive);
         try (renewal) {
             while (!isDone()) {
@@ -199,6 +219,9 @@ final class ShardAssignments {
                     } else {
                         fail(ended);
                     }
+                }
+                if (givesUp.getAsBoolean()) {
+                    return;
                 }
                 assign(work);
                 work.progress(progress());
@@ -392,11 +415,14 @@ final class ShardAssignments {
         for (int shard : result.notLed()) {
             unassigned.put(shard, ended.unassignedSince());
             retryAt.put(shard, later);
+            setback = Optional.of("Shard " + shard + " is not in the snapshot of the member that should lead it."
+                    + " Repeat the request when the members agree on its leader.");
         }
     }
 
     /** Makes the shards of a failed assignment unassigned, unless one has failed too often. */
     private void fail(EndedAssignment ended) throws MemberFailedException, StoreException {
+        setback = Optional.of(ended.reason());
         boolean isRefused =
                 ended.storeFailure().filter(StoreException::isPermanent).isPresent();
         for (int shard : ended.request().shards()) {

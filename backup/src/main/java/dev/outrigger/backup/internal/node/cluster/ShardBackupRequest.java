@@ -4,14 +4,18 @@ import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.operation.create.SnapshotAttempts;
+import dev.outrigger.backup.spi.SnapshotAttempt;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
@@ -27,6 +31,8 @@ import java.util.regex.Pattern;
  * @param recipients to which the archives are encrypted, as in the lock
  * @param series of an incremental backup, as in the lock; empty for a full backup
  * @param testRestore whether to test the restore of these shards instead; there is no lock then, and the token is the id of the test restore
+ * @param snapshot what the source is told
+ * @param isOneCut whether the coordinator has taken a cut for that attempt
  */
 public record ShardBackupRequest(
         String id,
@@ -40,7 +46,9 @@ public record ShardBackupRequest(
         String suffix,
         Recipients recipients,
         Optional<SeriesId> series,
-        boolean testRestore) {
+        boolean testRestore,
+        SnapshotAttempt snapshot,
+        boolean isOneCut) {
 
     /** The limit of shards in one request. Their results must fit into the record of a job. */
     public static final int MAX_SHARDS = 128;
@@ -63,6 +71,55 @@ public record ShardBackupRequest(
                 || shards.stream().distinct().count() != shards.size()) {
             throw new IllegalArgumentException("shards: negative or twice (expected: ids of 0 or more, each once)");
         }
+    }
+
+    /** Creates a request that shares its snapshot with no other. */
+    public ShardBackupRequest(
+            String id,
+            BackupId backup,
+            String location,
+            String token,
+            String attemptId,
+            Instant createdAt,
+            TableName table,
+            List<Integer> shards,
+            String suffix,
+            Recipients recipients,
+            Optional<SeriesId> series,
+            boolean testRestore) {
+        this(
+                id,
+                backup,
+                location,
+                token,
+                attemptId,
+                createdAt,
+                table,
+                shards,
+                suffix,
+                recipients,
+                series,
+                testRestore,
+                SnapshotAttempts.of(backup, UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8))),
+                false);
+    }
+
+    ShardBackupRequest withSnapshot(SnapshotAttempt shared, boolean isCut) {
+        return new ShardBackupRequest(
+                id,
+                backup,
+                location,
+                token,
+                attemptId,
+                createdAt,
+                table,
+                shards,
+                suffix,
+                recipients,
+                series,
+                testRestore,
+                shared,
+                isCut);
     }
 
     private static void requireToken(String name, String value) {
@@ -96,7 +153,9 @@ public record ShardBackupRequest(
                 .field("table", table.value())
                 .numbers("shards", shards)
                 .field("suffix", suffix)
-                .field("rehearsal", testRestore);
+                .field("rehearsal", testRestore)
+                .field("snapshot", snapshot.name())
+                .field("one_cut", isOneCut);
         recipients.write(json);
         series.ifPresent(known -> known.write(json));
     }
@@ -117,7 +176,7 @@ public record ShardBackupRequest(
      * @throws dev.outrigger.json.JsonFormatException if a field is missing or has another type
      */
     public static ShardBackupRequest of(JsonObject json) {
-        return new ShardBackupRequest(
+        ShardBackupRequest request = new ShardBackupRequest(
                 json.string("order_id"),
                 new BackupId(json.string("backup_id")),
                 json.string("location"),
@@ -130,6 +189,11 @@ public record ShardBackupRequest(
                 Recipients.read(json),
                 SeriesId.read(json),
                 json.optionalBoolean("rehearsal").orElse(false));
+        return json.optionalString("snapshot")
+                .map(name -> new SnapshotAttempt(request.backup().clientId(), name))
+                .map(snapshot -> request.withSnapshot(
+                        snapshot, json.optionalBoolean("one_cut").orElse(false)))
+                .orElse(request);
     }
 
     private static Instant instant(String text) {

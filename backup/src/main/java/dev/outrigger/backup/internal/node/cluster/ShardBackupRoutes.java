@@ -35,6 +35,8 @@ final class ShardBackupRoutes {
             .field("shards", JsonSchema.listOf(JsonSchema.integer(0, Integer.MAX_VALUE)), "The ids of the shards.")
             .optional("suffix", JsonSchema.string(), "The suffix of the names of the files to write.")
             .optional("recipients", JsonSchema.listOf(JsonSchema.string()), "The public keys to encrypt the files to.")
+            .optional("snapshot", JsonSchema.string(), "The name of the attempt at the table, for the host.")
+            .optional("one_cut", JsonSchema.bool(), "True if all shards of the table must be from that attempt.")
             .optional("rehearsal", JsonSchema.bool(), "True to run a test restore of the shards instead.")
             .optional(EncryptionQuery.FIELD, JsonSchema.bool(), "True to ask only whether the member encrypts.");
 

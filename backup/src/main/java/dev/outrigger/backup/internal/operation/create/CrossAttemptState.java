@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
+import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.host.DetachedSnapshot;
@@ -14,6 +15,8 @@ import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.TableLayout;
+import dev.outrigger.backup.spi.BackupSource;
+import dev.outrigger.backup.spi.SnapshotAttempt;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.log.Log;
@@ -139,7 +142,7 @@ public final class CrossAttemptState implements AutoCloseable {
      * other tables are from another moment anyway.
      */
     void openTogether(List<TableName> tables, BackupContext context) throws IOException {
-        if (tables.size() > 1 && open.isEmpty() && completed.isEmpty()) {
+        if (tables.size() > 1 && !context.source().needsOneCut() && open.isEmpty() && completed.isEmpty()) {
             takeTogether(tables, context);
         }
     }
@@ -183,20 +186,29 @@ public final class CrossAttemptState implements AutoCloseable {
     }
 
     /** Returns the snapshot of a table, which is taken unless that was done before; empty if the table does not exist. */
-    Optional<OpenTable> open(TableName table, BackupContext context) throws Exception {
+    Optional<OpenTable> open(TableName table, BackupId backup, BackupContext context) throws Exception {
         if (failed.containsKey(table)) {
             throw failed.get(table);
         }
         if (!open.containsKey(table)) {
             space.awaitRoom();
             Instant now = context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
-            Optional<TableSnapshot> snapshot = HostPauseRecorder.callHost(
-                    context.source(), () -> context.source().snapshot(table));
+            Optional<TableSnapshot> snapshot = take(context.source(), table, SnapshotAttempts.next(backup));
             if (snapshot.isPresent()) {
                 add(table, snapshot.get(), now, context.parallelShards());
             }
         }
         return Optional.ofNullable(open.get(table));
+    }
+
+    private static Optional<TableSnapshot> take(BackupSource source, TableName table, SnapshotAttempt attempt)
+            throws Exception {
+        return HostPauseRecorder.callHost(source, () -> {
+            if (source.needsOneCut()) {
+                source.takeCut(table, attempt);
+            }
+            return source.snapshot(table, attempt);
+        });
     }
 
     private void add(TableName table, TableSnapshot snapshot, Instant takenAt, int parallelShards) throws Exception {

@@ -47,7 +47,8 @@ public final class LocalTableWriter implements TableWriter {
     public Optional<ManifestTable> write(TableName table, AttemptContext attempt, RunningTables running)
             throws Exception {
         Optional<OpenTable> open = CurrentJobStopSignal.call(
-                attempt.control(), () -> attempt.snapshots().open(table, attempt.context()));
+                attempt.control(),
+                () -> attempt.snapshots().open(table, attempt.request().id(), attempt.context()));
         if (open.isEmpty()) {
             return Optional.of(ManifestTable.failed(table, TableWriter.noSuchTable(table)));
         }

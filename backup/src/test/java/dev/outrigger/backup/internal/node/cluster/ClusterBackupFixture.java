@@ -51,6 +51,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 
 /**
  * Three members that have all shards of two tables. Each member has applied a different log index, so a shard with files of two members is
@@ -77,6 +78,9 @@ final class ClusterBackupFixture {
     /** The backup is incremental if it has a rule. */
     Optional<RuleName> rule = Optional.empty();
 
+    /** Changes the source of each member. */
+    UnaryOperator<BackupSource> sources = source -> source;
+
     /** Returns the context of a member. */
     BackupContext context(NodeAddress member) {
         return context(member, new Source(member, leaders), 1);
@@ -88,7 +92,7 @@ final class ClusterBackupFixture {
                 new WriterName(member.value()),
                 "boot",
                 new HostProduct("kv-node", "1.2.3"),
-                source,
+                sources.apply(source),
                 Throttle.NONE,
                 parallelShards,
                 Compression.DEFAULT,
