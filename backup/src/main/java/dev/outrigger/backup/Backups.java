@@ -420,7 +420,8 @@ public final class Backups implements Extension, AutoCloseable {
     /** Returns the status line about backups. Failures come last, since they are whole sentences. */
     private String backupLine() {
         boolean restored = services.toolRestores().learnedAt().isPresent();
-        String byJobs = services.metrics().lastBackup(services.backup().writer(), restored);
+        String byJobs =
+                services.metrics().lastBackup(services.backup().writer(), restored, latest.completedByOtherMember());
         String summary = services.missing().describeLastBackup(byJobs)
                 + scheduler.report().outlook();
         return latest.describeFailures()

@@ -38,7 +38,7 @@ public final class MemoryPlanStore implements PlanStore {
     /** Lists all entries but those that a cluster always has. */
     public List<StoredPlan> ofJobs() throws IOException {
         return list().stream()
-                .filter(plan -> !Set.of("clock-lineage", "clock-deadlines", "clock-expected")
+                .filter(plan -> !Set.of("clock-lineage", "clock-deadlines", "clock-expected", "clock-latest-backups")
                         .contains(plan.restore().value()))
                 .toList();
     }

@@ -136,10 +136,16 @@ public final class BackupMetrics {
                 "writer", group.getKey().writer(), "rule", group.getKey().rule());
     }
 
-    /** Describes the last backup for people. Without the record of a job, it tells what else the node knows of backups. */
-    public String lastBackup(WriterName writer, boolean restoredByTool) {
-        String good = backup.lastSuccess()
-                .map(age -> "the last backup recorded on this node was completed " + ago(age))
+    /**
+     * Describes the last backup for people. Without the record of a job, it tells what else the node knows of backups.
+     *
+     * @param ofOtherMember the age of a later backup than this node's jobs have made
+     */
+    public String lastBackup(WriterName writer, boolean restoredByTool, Optional<Duration> ofOtherMember) {
+        String good = ofOtherMember
+                .map(age -> "the last backup of the cluster was completed " + ago(age))
+                .or(() -> backup.lastSuccess()
+                        .map(age -> "the last backup recorded on this node was completed " + ago(age)))
                 .or(() -> describeStored(writer))
                 .orElse(
                         restoredByTool

@@ -63,6 +63,9 @@ public final class LatestBackupOutcomes {
     private static final RestoreId REGISTER = new RestoreId(RestorePlan.SCHEDULE_PREFIX + "latest-backups");
     private static final int REGISTER_VERSION = 1;
     private static final String UNSCHEDULED = "unscheduled";
+    /** In the register only: the last complete backup of all tables. */
+    private static final String COMPLETE = "complete";
+
     private static final List<Kind> FAILURES = List.of(Kind.FAILED, Kind.PARTIAL, Kind.GIVEN_UP, Kind.CANCELED);
 
     private final List<String> scheduled;
@@ -153,6 +156,9 @@ public final class LatestBackupOutcomes {
     }
 
     private boolean continues(EndedBackup backup, String series) {
+        if (series.equals(COMPLETE)) {
+            return backup.allTables() && !backup.isFailure();
+        }
         String own = backup.allTables() && scheduled.contains(backup.location()) ? backup.location() : UNSCHEDULED;
         return own.equals(series) || (series.equals(UNSCHEDULED) && !backup.isFailure());
     }
@@ -179,6 +185,15 @@ public final class LatestBackupOutcomes {
                 .filter(EndedBackup::isFailure)
                 .sorted(byTime().reversed())
                 .toList();
+    }
+
+    /** Returns the age of the cluster's last complete backup of all tables, unless this node has the job of that backup or of a later one. */
+    public Optional<Duration> completedByOtherMember() {
+        return Optional.ofNullable(shared.get(COMPLETE))
+                .filter(last -> lastToEnd(jobs.get(), COMPLETE)
+                        .filter(own -> byTime().compare(own, last) >= 0)
+                        .isEmpty())
+                .map(last -> Duration.between(last.at(), clock.instant()));
     }
 
     /** Describes the failures for people; empty if there are none. */
@@ -250,7 +265,7 @@ public final class LatestBackupOutcomes {
         });
     }
 
-    /** Writes nothing before the first failure. If another member writes at the same time, the next call merges again. */
+    /** If another member writes at the same time, the next call merges again. */
     private void share(PlanStore plans) throws IOException {
         Optional<PlanStore.StoredPlan> stored = plans.read(REGISTER);
         if (stored.filter(register -> isOfLaterVersion(register.content())).isPresent()) {
@@ -261,8 +276,8 @@ public final class LatestBackupOutcomes {
                 stored.map(register -> decode(register.content())).orElse(Map.of());
         shared = known;
         Map<String, EndedBackup> latest = ownAnd(known);
-        if (!latest.equals(known)
-                && (stored.isPresent() || latest.values().stream().anyMatch(EndedBackup::isFailure))) {
+        lastToEnd(jobs.get(), COMPLETE).ifPresent(own -> latest.merge(COMPLETE, own, BinaryOperator.maxBy(byTime())));
+        if (!latest.equals(known)) {
             plans.write(
                     REGISTER,
                     stored.map(PlanStore.StoredPlan::version).orElse(PlanStore.ABSENT),
