@@ -62,4 +62,15 @@ public interface ShardPlacement {
      * @throws Exception if the replicas are unknown now
      */
     Set<NodeAddress> replicas(TableName table, int shard) throws Exception;
+
+    /**
+     * Returns the members from which the engine can rebuild a shard. The shard counts as lost only if all of them have new disks. The default
+     * is the {@link #replicas}. Override it if a shard is one member's share of the data, and the engine refills that member from others.
+     * Include the replicas. A restore writes nothing to the further members.
+     *
+     * @throws Exception if the members are unknown now
+     */
+    default Set<NodeAddress> holders(TableName table, int shard) throws Exception {
+        return replicas(table, shard);
+    }
 }

@@ -83,7 +83,7 @@ final class ReplacementQuery implements NewMemberQuery {
 
     @Override
     public Set<NodeAddress> replicas(TableName table, int shard) throws IOException {
-        return HttpMemberClient.callHost(() -> cluster.placement().replicas(table, shard));
+        return HttpMemberClient.callHost(() -> cluster.placement().holders(table, shard));
     }
 
     @Override

@@ -134,7 +134,7 @@ public final class ShardTask implements TaskHandler {
     private ManifestShard withReplicas(TableName table, ManifestShard shard) {
         try {
             return shard.withReplicas(
-                    ReplicaDigest.of(HttpMemberClient.callHost(() -> placement.replicas(table, shard.id()))));
+                    ReplicaDigest.of(HttpMemberClient.callHost(() -> placement.holders(table, shard.id()))));
         } catch (IOException e) {
             LOG.debug("The replicas of shard {} of table {} are unknown", shard.id(), table, e);
             return shard;

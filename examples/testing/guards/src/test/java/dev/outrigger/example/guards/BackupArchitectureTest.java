@@ -114,7 +114,7 @@ class BackupArchitectureTest {
         assertThat(either.flatMap(BackupArchitectureTest::users)
                         .filter(outside("internal.node.cluster"))
                         .map(BackupArchitectureTest::file))
-                .containsOnly("BackupsBuilder");
+                .containsOnly("BackupsBuilder", "ClusterSnapshots");
         assertThat(users(type("spi.ShardPlacement"))
                         .filter(outside("internal.node.cluster"))
                         .map(BackupArchitectureTest::file))

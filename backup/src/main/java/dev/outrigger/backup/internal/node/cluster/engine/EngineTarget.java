@@ -1,0 +1,155 @@
+package dev.outrigger.backup.internal.node.cluster.engine;
+
+import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.internal.operation.create.SnapshotAttempts;
+import dev.outrigger.backup.spi.PlanStore;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.RestoreTarget;
+import dev.outrigger.backup.spi.SnapshotEngine;
+import dev.outrigger.backup.spi.StagedTable;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.file.internal.DurableFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Turns the commits of all members into one restore by the engine. Each member gives its part to the engine. The first member waits for all
+ * parts, and calls the engine. The others wait for that call. It is always the same member, so no two calls overlap. Safe for use by many threads.
+ */
+public final class EngineTarget implements RestoreTarget {
+
+    /** A commit that waits longer throws, so that operators see what it waits for, and can cancel it. It is then called again. */
+    private static final int MAX_POLLS = 100;
+
+    /** Exists in the staged table once the engine has restored it. */
+    private static final String RESTORED = "restored";
+
+    private final SnapshotEngine engine;
+    private final MemberParts members;
+    private final PartDirectory directory;
+    private final EngineRestoreRegister register;
+    private final Duration pollInterval;
+
+    public EngineTarget(
+            SnapshotEngine engine,
+            MemberParts members,
+            PartDirectory directory,
+            PlanStore plans,
+            Duration pollInterval) {
+        this.engine = engine;
+        this.members = members;
+        this.directory = directory;
+        this.register = new EngineRestoreRegister(plans);
+        this.pollInterval = pollInterval;
+    }
+
+    /** The engine may have data at any time, so each restore needs the mode {@code overwrite}. */
+    @Override
+    public boolean exists(TableName table) {
+        return table.equals(MemberParts.TABLE);
+    }
+
+    @Override
+    public long usableBytes() throws IOException {
+        return directory.usableBytes();
+    }
+
+    @Override
+    public Path stage(RestoreId restore, TableName table, int shard) throws IOException {
+        return directory.staging().stage(restore, table, shard);
+    }
+
+    /** Refuses a table that another source has backed up. */
+    public void validate(StagedTable staged) throws TableException {
+        if (!SnapshotAttempts.isName(staged.description().description())) {
+            throw new TableException(
+                    "The table in this backup is no snapshot of the engine. Restore a backup that was made with ClusterSnapshots.");
+        }
+    }
+
+    @Override
+    public void commit(StagedTable staged) throws Exception {
+        RestoreId restore = staged.restore();
+        if (isInPlace(restore, staged.table())) {
+            return;
+        }
+        validate(staged);
+        String name = staged.description().description();
+        directory.publish(staged, name);
+        register.recordPublished(members.self(), restore);
+        if (members.ownShard() > 0) {
+            if (!await(state -> state.isRestored(restore))) {
+                throw new TableException("The engine has not restored its snapshot yet. Member "
+                        + members.owners().getFirst().value()
+                        + " does that for the whole cluster. Wait for it, or look for an error in its log.");
+            }
+            return;
+        }
+        if (!await(state -> awaited(state, restore).isEmpty())) {
+            throw new TableException(
+                    "The engine needs the parts of all members, and lacks those of " + awaited(register.read(), restore)
+                            + ". Check that these members are running, and look for errors in their logs.");
+        }
+        engine.restoreSnapshot(name);
+        // The plan store may not answer right after a restore, and a second restore would discard new writes.
+        DurableFile.commit(restoredMarker(restore, staged.table()), new byte[0]);
+        shareRestored(restore, staged.table());
+    }
+
+    private List<String> awaited(EngineRestoreRegister.State state, RestoreId restore) {
+        return members.owners().stream()
+                .filter(member -> !state.hasPublished(member, restore))
+                .map(NodeAddress::value)
+                .toList();
+    }
+
+    private boolean await(Predicate<EngineRestoreRegister.State> condition) throws IOException, InterruptedException {
+        for (int i = 0; i < MAX_POLLS; i++) {
+            if (condition.test(register.read())) {
+                return true;
+            }
+            Thread.sleep(pollInterval);
+        }
+        return false;
+    }
+
+    @Override
+    public boolean isInPlace(RestoreId restore, TableName table) throws IOException {
+        shareRestored(restore, table);
+        return register.read().isRestored(restore);
+    }
+
+    private void shareRestored(RestoreId restore, TableName table) throws IOException {
+        Path marker = restoredMarker(restore, table);
+        if (Files.exists(marker)) {
+            register.recordRestored(restore);
+            Files.deleteIfExists(marker); // So that it cannot overwrite the record of a later restore.
+            DurableFile.forceDirectory(directory.staging().table(restore, table));
+        }
+    }
+
+    private Path restoredMarker(RestoreId restore, TableName table) {
+        return directory.staging().table(restore, table).resolve(RESTORED);
+    }
+
+    @Override
+    public void drop(RestoreId restore, TableName table) throws IOException {
+        directory.release(restore, table);
+    }
+
+    @Override
+    public void abort(RestoreId restore, TableName table) throws IOException {
+        directory.release(restore, table);
+    }
+
+    @Override
+    public Set<Staging> staged() throws IOException {
+        return directory.staging().list();
+    }
+}
