@@ -38,7 +38,7 @@ public interface BackupSource {
     /**
      * Takes a snapshot for an attempt. The library calls only this form, which by default calls {@link #snapshot(TableName)}. A shard that must
      * be written again is requested with another attempt. A member gets the same attempt again only if it leads more shards than fit
-     * into one request, which can be as few as 32 or, in a long series, fewer, or if it has lost the record of a request.
+     * into one request (128, or at most 32 in an incremental backup), or if it has lost the record of a request.
      *
      * <p>A source that {@linkplain #needsOneCut needs one cut} returns its part of the cut with that name. If it does not have that cut
      * any more, it must throw. It must never take another one under the same name.

@@ -143,6 +143,8 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
 
     private static ManifestTable writeTable(MemberClient members, TableName table, AttemptContext attempt)
             throws IOException, InterruptedException, MemberFailedException {
+        // The shards that the job's progress counts as still to do.
+        int announced = 0;
         for (int cut = 1; ; cut++) {
             Set<Integer> shards = shards(members, table);
             if (shards.isEmpty()) {
@@ -151,10 +153,11 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
                         "The cluster has no shards of this table. Check its name, and whether it has been dropped.");
             }
             ClusterTableBackup writer = new ClusterTableBackup(members, table, shards, attempt);
-            Optional<String> setback = writer.writeShards();
+            Optional<String> setback = writer.writeShards(Math.max(0, shards.size() - announced));
             if (setback.isEmpty()) {
                 return writer.finish();
             }
+            announced = shards.size() - writer.written.size();
             if (cut == MAX_CUTS) {
                 throw new MemberFailedException(Sentences.join(
                         "None of " + MAX_CUTS + " snapshots of the cluster could be backed up whole", setback.get()));
@@ -169,9 +172,10 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
     }
 
     /** Returns why the table needs another cut; empty if all shards are written. */
-    private Optional<String> writeShards() throws IOException, InterruptedException, MemberFailedException {
+    private Optional<String> writeShards(int unannounced)
+            throws IOException, InterruptedException, MemberFailedException {
         names = backup.lockNames(shards.stream().sorted().toList());
-        attempt.control().phase("table " + table, 0, shards.size());
+        attempt.control().phase("table " + table, 0, unannounced);
         BackupSource source = attempt.context().source();
         if (!source.needsOneCut()) {
             new ShardAssignments(members, table, shards).run(this, attempt.control());
