@@ -100,6 +100,38 @@ class ClusterSnapshotsTest {
         assertThat(cluster.restored).hasSize(2);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCancelBringsBackTheOldDataIfTheEngineHasNotDroppedIt(boolean isRefusedByCheck) throws Exception {
+        start();
+        cluster.backUp("monday");
+        cluster.data = "tuesday";
+        cluster.refuses = isRefusedByCheck;
+        cluster.mustDrop = isRefusedByCheck;
+        cluster.failingRestores.set(Integer.MAX_VALUE);
+
+        assertThat(cluster.cancelFailingRestore("monday")).isEqualTo("canceled");
+
+        Awaitility.await().until(() -> cluster.readyMembers() == 3);
+        assertThat(cluster.data).isEqualTo("tuesday");
+    }
+
+    @Test
+    void anEngineThatHasDroppedItsDataIsNotReadyUntilARestoreSucceeds() throws Exception {
+        start();
+        cluster.backUp("monday");
+        cluster.mustDrop = true;
+        cluster.failingRestores.set(Integer.MAX_VALUE);
+
+        assertThat(cluster.cancelFailingRestore("monday")).isEqualTo("failed");
+
+        assertThat(cluster.readyMembers()).isZero();
+        cluster.failingRestores.set(0);
+        cluster.restore("monday");
+        Awaitility.await().until(() -> cluster.readyMembers() == 3);
+        assertThat(cluster.data).isEqualTo("monday");
+    }
+
     @Test
     void aRestoreNeedsTheModeOverwrite() throws Exception {
         start();

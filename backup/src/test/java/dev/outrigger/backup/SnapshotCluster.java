@@ -36,6 +36,8 @@ final class SnapshotCluster implements AutoCloseable {
     final AtomicInteger failingRestores = new AtomicInteger();
     volatile String data = "monday";
     volatile boolean rebalances;
+    volatile boolean refuses;
+    volatile boolean mustDrop;
 
     /** The member that misses the next snapshot. */
     volatile String absent = "";
@@ -79,6 +81,20 @@ final class SnapshotCluster implements AutoCloseable {
             }
             absent = "";
             taken.add(name);
+        }
+
+        @Override
+        public void checkSnapshot(String name) throws IOException {
+            if (refuses) {
+                throw new IOException("the snapshot is of another version");
+            }
+        }
+
+        @Override
+        public boolean dropData() {
+            boolean drops = mustDrop && !data.isEmpty();
+            data = drops ? "" : data;
+            return drops;
         }
 
         @Override
@@ -162,6 +178,27 @@ final class SnapshotCluster implements AutoCloseable {
     void restore(String id) {
         assertThat(complete("/restore", TestNode.backupRequest(id, "\"restore_mode\":\"overwrite\"")))
                 .contains("\"status\":\"completed\"");
+    }
+
+    /** Cancels a restore when the engine has failed at it, and returns the state in which its job ends. */
+    String cancelFailingRestore(String id) {
+        String job = TestNode.jobIdOf(
+                send("n2", Method.POST, "/restore", TestNode.backupRequest(id, "\"restore_mode\":\"overwrite\"")));
+        Awaitility.await().until(() -> sidecar("n2").statusLines.get("restore").get().contains("(IOException)"));
+        send("n2", Method.POST, "/jobs/" + job + "/cancel", "");
+        return Awaitility.await()
+                .until(
+                        () -> {
+                            if (data.isEmpty()) { // The job waits in vain for the members to give up.
+                                memory.clock().advance(Duration.ofSeconds(1));
+                            }
+                            return TestNode.json(send("n2", Method.GET, "/jobs/" + job, "")).string("state");
+                        },
+                        state -> state.equals("canceled") || state.equals("failed"));
+    }
+
+    long readyMembers() {
+        return NAMES.stream().filter(name -> sidecar(name).gates.getFirst().isOpen()).count();
     }
 
     void stop(String name) throws Exception {

@@ -23,14 +23,29 @@ public interface SnapshotEngine {
     void takeSnapshot(String name) throws Exception;
 
     /**
-     * Replaces the data of the whole cluster with a snapshot, and returns when that is durable. Called on the member whose name sorts first, when
-     * each member has its part back under the original name. It must change neither the files of the snapshot nor the {@link PlanStore}.
+     * Checks that the engine can restore a snapshot, and changes no data. The default checks nothing. Called on the member whose name sorts first,
+     * when each member has its part back under the original name. {@link #dropData} and {@link #restoreSnapshot} follow on the same member.
      *
-     * <p>It is called again if it throws, or if the process ends during the call or right after it. So it must cope with data that an earlier call has
-     * removed or restored.
+     * @throws Exception to refuse the snapshot. The check is repeated until the restore is canceled, and the members then serve their old data again
+     */
+    default void checkSnapshot(String name) throws Exception {}
+
+    /**
+     * Removes the data of the whole cluster, for an engine that cannot restore over existing data. It must leave the {@link PlanStore} as it is.
+     * Once it has removed something, or has thrown, no member is ready until a restore has succeeded.
      *
-     * @throws Exception if the snapshot was not restored. The old data should then be unchanged, since the members serve it again if the
-     *     restore is canceled
+     * @return whether anything was removed. The default removes nothing
+     * @throws Exception if some data is left; the method is called again
+     */
+    default boolean dropData() throws Exception {
+        return false;
+    }
+
+    /**
+     * Replaces the data of the whole cluster with a snapshot, and returns when that is durable. It must change neither the files of the snapshot nor the
+     * {@link PlanStore}. If it throws, or the process ends during the call or right after it, all three steps are repeated.
+     *
+     * @throws Exception if the snapshot was not restored. This call must then have left the data unchanged, since the members may serve it again
      */
     void restoreSnapshot(String name) throws Exception;
 

@@ -13,6 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.List;
 
 /**
  * What the members tell each other in the plan store about the restores of their engine. Each value has one writer, so a member that is late with an
@@ -34,11 +37,16 @@ final class EngineRestoreRegister {
      *
      * @param published for each member, the last restore whose part it has given to the engine
      * @param restored the last restore that the engine has completed
+     * @param dropping the restores that may have removed the data since then
      */
-    record State(Map<String, String> published, Optional<String> restored) {
+    record State(Map<String, String> published, Optional<String> restored, Set<String> dropping) {
 
         boolean hasPublished(NodeAddress member, RestoreId restore) {
             return restore.value().equals(published.get(member.value()));
+        }
+
+        boolean mayHaveDropped(RestoreId restore) {
+            return dropping.contains(restore.value());
         }
 
         boolean isRestored(RestoreId restore) {
@@ -54,12 +62,23 @@ final class EngineRestoreRegister {
         update(state -> {
             Map<String, String> published = new TreeMap<>(state.published());
             published.put(member.value(), restore.value());
-            return new State(published, state.restored());
+            return new State(published, state.restored(), state.dropping());
         });
     }
 
     void recordRestored(RestoreId restore) throws IOException {
-        update(state -> new State(state.published(), Optional.of(restore.value())));
+        update(state -> new State(state.published(), Optional.of(restore.value()), Set.of()));
+    }
+
+    void recordDropping(RestoreId restore, boolean mayHaveDropped) throws IOException {
+        update(state -> {
+            Set<String> dropping = new TreeSet<>(state.dropping());
+            dropping.remove(restore.value());
+            if (mayHaveDropped) {
+                dropping.add(restore.value());
+            }
+            return new State(state.published(), state.restored(), dropping);
+        });
     }
 
     private void update(UnaryOperator<State> change) throws IOException {
@@ -77,12 +96,13 @@ final class EngineRestoreRegister {
     private static byte[] encode(State state) {
         return JsonWriter.object(json -> json.field("format_version", FORMAT_VERSION)
                 .object("published", members -> state.published().forEach(members::field))
-                .field("restored", state.restored().orElse(null)));
+                .field("restored", state.restored().orElse(null))
+                .strings("dropping", new TreeSet<>(state.dropping())));
     }
 
     private static State decode(Optional<PlanStore.StoredPlan> stored) throws IOException {
         if (stored.isEmpty()) {
-            return new State(Map.of(), Optional.empty());
+            return new State(Map.of(), Optional.empty(), Set.of());
         }
         JsonObject json = JsonReader.object(stored.get().content(), RestorePlan.MAX_BYTES);
         if (json.longValue("format_version") != FORMAT_VERSION) {
@@ -92,6 +112,6 @@ final class EngineRestoreRegister {
         JsonObject members = json.object("published");
         Map<String, String> published = new TreeMap<>();
         members.names().forEach(member -> published.put(member, members.string(member)));
-        return new State(published, json.optionalString("restored"));
+        return new State(published, json.optionalString("restored"), Set.copyOf(json.optionalStrings("dropping").orElse(List.of())));
     }
 }

@@ -66,6 +66,7 @@ public final class EngineTarget implements RestoreTarget {
     }
 
     /** Refuses a table that another source has backed up. */
+    @Override
     public void validate(StagedTable staged) throws TableException {
         if (!SnapshotAttempts.isName(staged.description().description())) {
             throw new TableException(
@@ -76,7 +77,8 @@ public final class EngineTarget implements RestoreTarget {
     @Override
     public void commit(StagedTable staged) throws Exception {
         RestoreId restore = staged.restore();
-        if (isInPlace(restore, staged.table())) {
+        shareRestored(restore, staged.table());
+        if (register.read().isRestored(restore)) {
             return;
         }
         validate(staged);
@@ -96,10 +98,21 @@ public final class EngineTarget implements RestoreTarget {
                     "The engine needs the parts of all members, and lacks those of " + awaited(register.read(), restore)
                             + ". Check that these members are running, and look for errors in their logs.");
         }
+        engine.checkSnapshot(name);
+        dropData(restore);
         engine.restoreSnapshot(name);
         // The plan store may not answer right after a restore, and a second restore would discard new writes.
         DurableFile.commit(restoredMarker(restore, staged.table()), new byte[0]);
         shareRestored(restore, staged.table());
+    }
+
+    /** Records the step first, so that no member takes the rest of the data for its old table after a crash. */
+    private void dropData(RestoreId restore) throws Exception {
+        boolean hasDroppedBefore = register.read().mayHaveDropped(restore);
+        register.recordDropping(restore, true);
+        if (!engine.dropData()) {
+            register.recordDropping(restore, hasDroppedBefore);
+        }
     }
 
     private List<String> awaited(EngineRestoreRegister.State state, RestoreId restore) {
@@ -122,7 +135,11 @@ public final class EngineTarget implements RestoreTarget {
     @Override
     public boolean isInPlace(RestoreId restore, TableName table) throws IOException {
         shareRestored(restore, table);
-        return register.read().isRestored(restore);
+        EngineRestoreRegister.State state = register.read();
+        if (state.mayHaveDropped(restore)) { // False would let a cancellation put the members back into traffic.
+            throw new TableException("The engine has dropped its data, and has not restored the snapshot yet.");
+        }
+        return state.isRestored(restore);
     }
 
     private void shareRestored(RestoreId restore, TableName table) throws IOException {

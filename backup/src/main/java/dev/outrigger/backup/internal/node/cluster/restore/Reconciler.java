@@ -211,7 +211,7 @@ public final class Reconciler {
         lastPlanned = Optional.of(Set.copyOf(planned));
         workers.stopUnless(key -> isStagedFor(found, key));
         planned.addAll(found.unreadable());
-        if (orphanRemovalPending && !workers.isBusyExcept(planned)) {
+        if (orphanRemovalPending && workers.mayRemoveExcept(planned)) {
             workers.forgetExcept(planned);
             OrphanedStaging.remove(context, restore -> planned.contains(restore) || node.isTestRestore(restore));
             orphanRemovalPending = false;
@@ -250,8 +250,8 @@ public final class Reconciler {
                     }
                 }
                 case WITHDRAWN, SUPERSEDED -> {
-                    // The files of a retired plan are orphans.
-                    if (!plan.isRetired() && !workers.hasFinished(key, Kind.ABORT)) {
+                    // A swap has removed the files already, and those of a retired plan are orphans.
+                    if (!table.progress(placement.self()).swapped() && !plan.isRetired() && !workers.hasFinished(key, Kind.ABORT)) {
                         workers.start(key, Kind.ABORT, control -> memberRestore.discard(key));
                     }
                 }

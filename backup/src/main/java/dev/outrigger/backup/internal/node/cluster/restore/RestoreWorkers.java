@@ -44,8 +44,8 @@ final class RestoreWorkers {
     private static final int MAX_OBSTACLE_CHARS = 900;
     private static final String SILENT =
             "The store of backups does not answer. Check the store, and the connection of this member to it.";
-    private static final String BEHIND_COMMIT =
-            "Its application is still putting the table of an earlier restore in place."
+    private static final String BEHIND_PREDECESSOR =
+            "Its application is still busy with an earlier restore of the table."
                     + " If that call hangs, restart this member.";
 
     private final Executor staging;
@@ -131,12 +131,12 @@ final class RestoreWorkers {
             Optional<Work> rival =
                     busy.values().stream().filter(work::conflictsWith).findAny();
             if (rival.isPresent()) {
-                if (kind == Kind.STAGE) {
-                    obstacles.put(key.restore(), BEHIND_COMMIT);
+                if (rival.get().kind != Kind.STAGE && kind != Kind.ABORT) {
+                    obstacles.put(key.restore(), BEHIND_PREDECESSOR);
                 }
                 return;
             }
-            obstacles.remove(key.restore(), BEHIND_COMMIT);
+            obstacles.remove(key.restore(), BEHIND_PREDECESSOR);
             busy.put(key, work);
             Deque<Work> earlier = kind == Kind.STAGE ? queued.putIfAbsent(key.restore(), new ArrayDeque<>()) : null;
             if (earlier != null) {
@@ -228,9 +228,9 @@ final class RestoreWorkers {
         busy.values().forEach(work -> work.stopped = true);
     }
 
-    /** Tells whether work is running for any other restore than these. */
-    synchronized boolean isBusyExcept(Set<RestoreId> restores) {
-        return busy.keySet().stream().anyMatch(key -> !restores.contains(key.restore()));
+    /** Tells whether it is safe to remove the files of all other restores than these: no work for them runs, and no swap at all. */
+    synchronized boolean mayRemoveExcept(Set<RestoreId> restores) {
+        return busy.values().stream().allMatch(work -> work.kind != Kind.SWAP && restores.contains(work.key.restore()));
     }
 
     /** Removes the records of all other restores than these. */
@@ -283,12 +283,12 @@ final class RestoreWorkers {
                     : new StoreWaitTracker(nanoTime);
         }
 
-        /** No swap overlaps with a swap or download of the same table for another restore, so that a successor always comes last. */
+        /**
+         * No swap overlaps with other work for the same table. So a successor always comes last, and no late drop removes what it
+         * is putting in place.
+         */
         private boolean conflictsWith(Work other) {
-            return key.table().equals(other.key.table())
-                    && (kind == Kind.SWAP || other.kind == Kind.SWAP)
-                    && kind != Kind.ABORT
-                    && other.kind != Kind.ABORT;
+            return key.table().equals(other.key.table()) && (kind == Kind.SWAP || other.kind == Kind.SWAP);
         }
 
         @Override

@@ -289,6 +289,7 @@ final class RestoreSimulation {
             clock.advance(Duration.ofSeconds(90));
         }
         assertThat(violations).isEmpty();
+        assertThat(members).noneMatch(member -> member.engine.hasDroppedDuringCommit);
         for (TableName table : TABLES) {
             assertThat(members.stream()
                             .filter(SimulatedMember::isReady)

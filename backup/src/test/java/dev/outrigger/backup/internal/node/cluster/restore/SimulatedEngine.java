@@ -39,6 +39,10 @@ final class SimulatedEngine {
     final Set<RestoreTarget.Staging> switched = new HashSet<>();
 
     final Set<RestoreTarget.Staging> staged = new LinkedHashSet<>();
+
+    /** A real engine could lose the table that the commit is putting in place. */
+    boolean hasDroppedDuringCommit;
+
     private final Map<TableName, RestoreId> data = new HashMap<>();
     private final Map<TableName, RestoreId> lateSwitches = new TreeMap<>();
     private final Path directory;
@@ -73,6 +77,7 @@ final class SimulatedEngine {
 
     private final class Target implements RestoreTarget {
 
+        private final Set<TableName> committing = new HashSet<>();
         private final StepListener steps;
         private final Consumer<StagedTable> onCommit;
 
@@ -110,6 +115,15 @@ final class SimulatedEngine {
 
         @Override
         public void commit(StagedTable table) throws IOException {
+            committing.add(table.table());
+            try {
+                switchOrFail(table);
+            } finally {
+                committing.remove(table.table());
+            }
+        }
+
+        private void switchOrFail(StagedTable table) throws IOException {
             steps.run("commit " + table.restore() + " " + table.table(), () -> {
                 onCommit.accept(table);
                 lateSwitches.remove(table.table());
@@ -134,6 +148,7 @@ final class SimulatedEngine {
 
         @Override
         public void drop(RestoreId restore, TableName table) throws IOException {
+            hasDroppedDuringCommit |= committing.contains(table);
             abort(restore, table);
         }
 
