@@ -178,7 +178,8 @@ public final class Backups implements Extension, AutoCloseable {
         this.stores = new ObjectStoreFactory(
                 AllowedLocations.of(settings.roots),
                 settings.s3InUse(),
-                settings.stateDirectory.resolve(JobStateStores.PARTS));
+                settings.stateDirectory.resolve(JobStateStores.PARTS),
+                settings.nanoTime);
         this.hostTaskTypes = Set.copyOf(settings.hostTasks.keySet());
         this.startedByHost = settings.startedByHost;
         this.closedTables = new ClosedTablesCheck(settings.source, settings.target);

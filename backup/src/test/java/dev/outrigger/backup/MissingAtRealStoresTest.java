@@ -65,7 +65,10 @@ class MissingAtRealStoresTest {
         Location root = Location.parse("s3://" + S3Proxy.BUCKET + "/kv");
         try (S3Proxy server = S3Proxy.start();
                 ObjectStoreFactory stores = new ObjectStoreFactory(
-                        AllowedLocations.of(List.of(root)), settings(server), directory.resolve("parts"));
+                        AllowedLocations.of(List.of(root)),
+                        settings(server),
+                        directory.resolve("parts"),
+                        System::nanoTime);
                 ObjectStore bucket = stores.open(root);
                 NodeAtRealStore at = new NodeAtRealStore(
                         directory,

@@ -53,7 +53,8 @@ class RetentionHistoryTest {
         stores = new ObjectStoreFactory(
                 AllowedLocations.of(List.of(Location.parse(location))),
                 S3Settings.builder().build(),
-                directory.resolve("parts"));
+                directory.resolve("parts"),
+                System::nanoTime);
     }
 
     @AfterEach

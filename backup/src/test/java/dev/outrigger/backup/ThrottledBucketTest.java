@@ -117,6 +117,28 @@ class ThrottledBucketTest {
         assertThat(limit.refused()).isPositive();
     }
 
+    /** Refuses all requests for two minutes from now. Each refusal takes 20 seconds of the node's clock. */
+    private void throttleForTwoMinutes() {
+        Instant end = at.node.clock.instant().plus(Duration.ofMinutes(2));
+        s3.fault = call -> {
+            if (at.node.clock.instant().isAfter(end)) {
+                return Optional.empty();
+            }
+            at.node.clock.advance(Duration.ofSeconds(20));
+            return Optional.of(Answer.error(503, "SlowDown"));
+        };
+    }
+
+    @Test
+    void anotherRouteGivesUpEarlierAndNamesTheThrottling() throws Exception {
+        at = new NodeAtRealStore(
+                directory, ROOT, builder -> builder.s3(s3.settings().build()));
+        at.backUp("b1");
+        throttleForTwoMinutes();
+
+        assertThat(at.node.get("/backups?location=" + ROOT)).startsWith("503").contains("it gets too many requests");
+    }
+
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -181,7 +203,10 @@ class ThrottledBucketTest {
         start(1, builder -> builder.policy(BackupPolicy.at(ROOT).keepLast(5)));
         at.close();
         try (S3Connection connection = S3Connection.open(
-                s3.settings().build(), new PartBuffers(directory, 1), new S3Environment(name -> null, name -> null))) {
+                s3.settings().build(),
+                new PartBuffers(directory, 1),
+                new S3Environment(name -> null, name -> null),
+                System::nanoTime)) {
             ObjectStore store = new S3Store(connection, new S3Location(FakeS3.BUCKET, "kv"));
             for (int i = 0; i < 500; i++) {
                 BackupId id = new BackupId("old" + i);

@@ -295,7 +295,7 @@ public final class S3Settings {
          * Sets how often a request is attempted if it gets no response or a 5xx response. The same number limits the
          * attempts of a download that makes no progress. More attempts bridge short faults of the store;
          * {@code BackupsBuilder.maxWait} is the setting for long ones. A request that the store throttles uses up
-         * no attempt.
+         * no attempt, and is repeated for three minutes.
          *
          * <p>Default: 4.
          *

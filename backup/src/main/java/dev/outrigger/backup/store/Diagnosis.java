@@ -30,6 +30,13 @@ public record Diagnosis(String cause, String remedy, boolean denied, boolean ref
         return new Diagnosis(failure + ": " + cause.clause(), cause.remedy(), denied, cause == IoCause.UNKNOWN);
     }
 
+    /** Explains that a store throttles. {@code failure} says how that has shown. */
+    public static Diagnosis ofThrottling(String failure) {
+        return new Diagnosis(
+                failure + ": it gets too many requests",
+                "If that lasts, raise its rate limit, or lower the load on it.");
+    }
+
     public Diagnosis asDenied() {
         return new Diagnosis(cause, remedy, true, refersToLog);
     }

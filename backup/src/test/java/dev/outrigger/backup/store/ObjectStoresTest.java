@@ -64,6 +64,9 @@ class ObjectStoresTest {
 
     private ObjectStoreFactory stores(Location allowed) {
         return new ObjectStoreFactory(
-                AllowedLocations.of(List.of(allowed)), S3Settings.builder().build(), root.resolve("parts"));
+                AllowedLocations.of(List.of(allowed)),
+                S3Settings.builder().build(),
+                root.resolve("parts"),
+                System::nanoTime);
     }
 }

@@ -60,7 +60,7 @@ public final class OutageTracker {
         return new Retries(this, control);
     }
 
-    Ticker ticker() {
+    public Ticker ticker() {
         return ticker;
     }
 

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.context;
 import dev.outrigger.backup.internal.context.JobPrecedence.Activity;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,6 +40,7 @@ public final class StoreWaitTracker {
     private final AtomicLong endedWaits = new AtomicLong();
 
     private volatile long activeAt;
+    private volatile OptionalLong throttledAt = OptionalLong.empty();
     private volatile boolean ended;
 
     /** A call that may wait for the store. */
@@ -138,6 +140,16 @@ public final class StoreWaitTracker {
             endedWaits.incrementAndGet();
             changed.run();
         }
+    }
+
+    /** Records that the store has told the work to wait. That is no progress, so the work may be silent and stalled all the same. */
+    public void markThrottled() {
+        throttledAt = OptionalLong.of(nanoTime.getAsLong());
+    }
+
+    /** Tells whether the store has throttled the work within the given time, and so is up. */
+    public boolean wasThrottledWithin(Duration time) {
+        return throttledAt.stream().anyMatch(at -> nanoTime.getAsLong() - at < time.toNanos());
     }
 
     /** Records whether a failed request is being repeated, and returns whether that is a change. */

@@ -229,6 +229,9 @@ final class LocationAccessMonitor {
         if (call.isRunning()
                 && storeWaits.isSilentFor(MAX_DURATION)
                 && last.flatMap(Finding::failure).isEmpty()) {
+            if (storeWaits.wasThrottledWithin(MAX_DURATION)) {
+                return Optional.of(Finding.failed(Diagnosis.ofThrottling("The store keeps refusing")));
+            }
             String remedy = location instanceof FileLocation
                     ? "Check the disk or the file server."
                     : "Check s3-endpoint, that the store is running, and that no firewall drops the traffic.";

@@ -18,6 +18,7 @@ import dev.outrigger.backup.store.s3.S3Store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * Opens the stores of allowed locations. All buckets share one client, which is created for the first of them and closed with this object.
@@ -29,6 +30,7 @@ public final class ObjectStoreFactory implements AutoCloseable {
     private final S3Settings settings;
     private final Path partDirectory;
     private final HardLinks links;
+    private final LongSupplier nanoTime;
 
     // Guarded by this.
     private Optional<S3Connection> connection = Optional.empty();
@@ -41,7 +43,8 @@ public final class ObjectStoreFactory implements AutoCloseable {
      * @param settings of the S3 client, for roots that are buckets; also tells whether a directory may lack hard links
      * @param partDirectory for parts of large uploads that do not fit into memory; need not exist, and nobody else uses it
      */
-    public ObjectStoreFactory(AllowedLocations roots, S3Settings settings, Path partDirectory) {
+    public ObjectStoreFactory(AllowedLocations roots, S3Settings settings, Path partDirectory, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.allowedLocations = roots;
         this.settings = settings;
         this.partDirectory = partDirectory;
@@ -68,7 +71,7 @@ public final class ObjectStoreFactory implements AutoCloseable {
         }
         if (connection.isEmpty()) {
             PartBuffers buffers = new PartBuffers(partDirectory, PartBuffers.MAX_PARTS);
-            connection = Optional.of(S3Connection.open(settings, buffers, S3Environment.ofProcess()));
+            connection = Optional.of(S3Connection.open(settings, buffers, S3Environment.ofProcess(), nanoTime));
         }
         return connection.get();
     }

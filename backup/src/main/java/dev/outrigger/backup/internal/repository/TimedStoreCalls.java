@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.repository;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.disk.CaughtFailures;
+import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.concurrent.DaemonThreadPool;
@@ -68,6 +69,18 @@ public final class TimedStoreCalls {
      */
     public <T, E extends Exception> T run(Location location, Duration timeout, Check<T, E> check, Runnable undo)
             throws IOException, E {
+        return run(location, timeout, false, check, undo);
+    }
+
+    /** As {@link #run} with {@link #TIMEOUT}, but a store that throttles is not silent. Its client limits how long that may last. */
+    public <T, E extends Exception> T runPatiently(Location location, Check<T, E> check, Runnable undo)
+            throws IOException, E {
+        return run(location, TIMEOUT, true, check, undo);
+    }
+
+    private <T, E extends Exception> T run(
+            Location location, Duration timeout, boolean isPatient, Check<T, E> check, Runnable undo)
+            throws IOException, E {
         if (Collections.frequency(abandoned.values(), location) >= MAX_ABANDONED) {
             throw silence(location, "several earlier requests");
         }
@@ -85,9 +98,14 @@ public final class TimedStoreCalls {
             }
         });
         try {
-            if (!StoreWaitTracker.current().call(() -> await(thread, storeWaits, timeout))
+            if (!StoreWaitTracker.current().call(() -> await(thread, storeWaits, timeout, isPatient))
                     && giveUp(location, storeWaits, result)) {
-                throw silence(location, "for " + timeout.toSeconds() + " seconds");
+                throw storeWaits.wasThrottledWithin(timeout)
+                        ? new StoreException(
+                                StoreException.Kind.WAIT,
+                                Diagnosis.ofThrottling("The store at " + location + " keeps refusing"),
+                                null)
+                        : silence(location, "for " + timeout.toSeconds() + " seconds");
             }
             return result.get();
         } catch (InterruptedException e) {
@@ -99,12 +117,12 @@ public final class TimedStoreCalls {
     }
 
     /** Returns false if the store is silent for too long. */
-    private boolean await(DaemonThreadPool thread, StoreWaitTracker storeWaits, Duration timeout)
+    private boolean await(DaemonThreadPool thread, StoreWaitTracker storeWaits, Duration timeout, boolean isPatient)
             throws InterruptedException {
         Optional<Lane> relieved = Optional.empty();
         try {
             while (!thread.close(POLL)) {
-                if (storeWaits.isSilentFor(timeout)) {
+                if (storeWaits.isSilentFor(timeout) && !(isPatient && storeWaits.wasThrottledWithin(timeout))) {
                     return false;
                 }
                 if (relieved.isEmpty() && storeWaits.isSilentFor(SPARE_AFTER)) {

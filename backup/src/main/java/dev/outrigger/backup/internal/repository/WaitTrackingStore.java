@@ -68,12 +68,15 @@ final class WaitTrackingStore extends ReadForwardingStore implements PatientStor
                 .hurriedBy(() -> false);
     }
 
-    /** Work that nobody waits for any more is always in a hurry. */
+    /** Work that nobody waits for any more is always in a hurry. The question itself shows that the store throttles. */
     @Override
     public ObjectStore hurriedBy(BooleanSupplier mustStop) {
         return store instanceof PatientStore patient
                 ? new WaitTrackingStore(
-                        patient.hurriedBy(() -> storeWaits.hasEnded() || mustStop.getAsBoolean()),
+                        patient.hurriedBy(() -> {
+                            storeWaits.markThrottled();
+                            return storeWaits.hasEnded() || mustStop.getAsBoolean();
+                        }),
                         storeWaits,
                         maxParallelRequests,
                         changed)

@@ -1,24 +1,32 @@
 package dev.outrigger.backup.store.s3;
 
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import software.amazon.awssdk.core.exception.AbortedException;
 
 /**
  * Spaces out the requests to one bucket while it throttles. The rate falls by a factor with a refusal, and rises by a step with each answer.
  * Until the first refusal, and when the rate has recovered, there is no limit and no lock is taken.
  *
- * <p>It limits the rate, and not the number of open requests: even one request at a time is too much for a store that is near. So a request
- * holds nothing while it is open, and neither an open stream nor a nested request can block another one. Safe for use by many threads.
+ * <p>It limits the rate, and not the number of open requests, so neither an open stream nor a nested request can block another one. The SDK's
+ * adaptive strategy is no substitute: one refused object would slow down all others, and it starts a thread, for which callers wait without
+ * noticing an interrupt. Safe for use by many threads.
  */
 final class AdaptiveRateLimiter {
 
-    /** A bucket that refuses all requests for this long counts as silent. */
-    static final Duration MAX_SILENCE = Duration.ofSeconds(30);
+    /** How long a request, or all requests to a bucket, may be refused. The limit of Ceph refuses reads for up to two minutes. */
+    static final Duration MAX_THROTTLING = Duration.ofMinutes(3);
+
+    /** Refusals that are further apart do not show that the bucket has refused everything in between. */
+    private static final Duration MAX_GAP = Duration.ofSeconds(30);
+
+    /** How often a caller is asked whether it must stop. */
+    private static final Duration STEP = Duration.ofMillis(100);
 
     /** In requests per second. At this rate, the limit is lifted. */
     private static final double UNLIMITED = 1_000;
@@ -34,6 +42,9 @@ final class AdaptiveRateLimiter {
 
     /** Written with the lock of this. */
     private volatile double rate = UNLIMITED;
+
+    /** When the latest {@code Retry-After} ends. Written with the lock of this. */
+    private volatile long notBefore;
 
     /** Guarded by the queue. */
     private long lastTurn;
@@ -56,33 +67,51 @@ final class AdaptiveRateLimiter {
         this.nanoTime = nanoTime;
         this.sleeper = sleeper;
         this.lastTurn = nanoTime.getAsLong();
+        this.notBefore = lastTurn;
     }
 
-    /** Returns a limiter whose waits end when a latch opens. */
-    static AdaptiveRateLimiter until(CountDownLatch closed) {
-        return new AdaptiveRateLimiter(System::nanoTime, nanos -> !closed.await(nanos, TimeUnit.NANOSECONDS));
+    long now() {
+        return nanoTime.getAsLong();
     }
 
-    /** Waits until the next request may be sent. Callers get their turns in the order of their calls. */
-    void awaitTurn() throws InterruptedException {
+    /**
+     * Pauses, and then waits until the next request may be sent.
+     *
+     * @return false if the client is closed, or if the caller must stop before {@code Retry-After} ends
+     */
+    boolean awaitTurn(Duration pause, BooleanSupplier mustStop) {
+        try {
+            if (pause.isPositive() && !sleeper.sleep(pause.toNanos())) {
+                return false;
+            }
+            do {
+                while (notBefore - now() > 0) {
+                    if (mustStop.getAsBoolean() || !sleeper.sleep(STEP.toNanos())) {
+                        return false;
+                    }
+                }
+                keepToRate();
+            } while (notBefore - now() > 0);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw AbortedException.create("interrupted while waiting for the store", e);
+        }
+    }
+
+    private void keepToRate() throws InterruptedException {
         if (rate >= UNLIMITED) {
             return;
         }
         // Turns are not reserved ahead, or a whole queue of requests would still be sent at a rate that was refused.
         queue.lockInterruptibly();
         try {
-            long now = nanoTime.getAsLong();
-            long wait = Math.max(0, lastTurn + (long) (TimeUnit.SECONDS.toNanos(1) / rate) - now);
-            sleeper.sleep(wait); // A closed client fails the request itself.
-            lastTurn = now + wait;
+            // A closed client fails the request itself.
+            sleeper.sleep(Math.max(0, lastTurn + (long) (TimeUnit.SECONDS.toNanos(1) / rate) - now()));
+            lastTurn = now();
         } finally {
             queue.unlock();
         }
-    }
-
-    /** Waits before a request is repeated. Returns false if the client is closed. */
-    boolean pause(long nanos) throws InterruptedException {
-        return sleeper.sleep(nanos);
     }
 
     /** Records that the bucket has served a request. */
@@ -104,22 +133,24 @@ final class AdaptiveRateLimiter {
      * Records that the bucket has throttled a request.
      *
      * @param isFirst whether it is the first refusal of this request. Later ones may concern only its object, and must not slow down the others
-     * @return how much longer the bucket may refuse all requests before it counts as silent; not positive if it does
+     * @param firstRefusedAt when this request was first refused
+     * @param retryAfter holds for all requests to the bucket
+     * @return whether the request may be repeated
      */
-    synchronized Duration refused(boolean isFirst) {
-        long now = nanoTime.getAsLong();
+    synchronized boolean refused(boolean isFirst, long firstRefusedAt, Duration retryAfter) {
+        long now = now();
         long served = answers.get();
         // Refusals without an answer between them have one cause, so they lower the rate once.
         if (isFirst && served != answersAtDecrease) {
             answersAtDecrease = served;
             rate = Math.max(MIN_RATE, Math.min(rate, UNLIMITED) * DECREASE);
         }
-        // A time in which nobody has asked is no silence.
-        if (served != answersAtRefusal || now - refusedAt >= MAX_SILENCE.toNanos()) {
+        if (served != answersAtRefusal || now - refusedAt >= MAX_GAP.toNanos()) {
             answersAtRefusal = served;
             refusingSince = now;
         }
         refusedAt = now;
-        return MAX_SILENCE.minusNanos(now - refusingSince);
+        notBefore = now + Math.max(notBefore - now, retryAfter.toNanos());
+        return Math.max(now - refusingSince, now - firstRefusedAt) < MAX_THROTTLING.toNanos();
     }
 }

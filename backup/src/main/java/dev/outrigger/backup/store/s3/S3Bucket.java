@@ -65,7 +65,7 @@ record S3Bucket(S3Connection connection, S3Location location, Runnable answered,
     }
 
     /**
-     * Sends a request as a {@link ThrottledRequest}. Only the witness of the other {@code send} passes the rate limiter without a turn.
+     * Sends a request as {@link PatientRetryStrategy} describes. Only the witness of the other {@code send} passes the rate limiter without a turn.
      *
      * @throws SdkException if the request fails
      */
@@ -92,8 +92,7 @@ record S3Bucket(S3Connection connection, S3Location location, Runnable answered,
     }
 
     private <T> T sendUnlessDown(Function<S3Client, T> request, BooleanSupplier isStoreUp) {
-        T answer = new ThrottledRequest(
-                        connection.limiter(bucketName()), connection.settings().attempts(), mustStop, isStoreUp)
+        T answer = new PatientRetryStrategy.Caller(connection.limiter(bucketName()), mustStop, isStoreUp)
                 .send(() -> request.apply(connection.client()));
         answered.run();
         return answer;

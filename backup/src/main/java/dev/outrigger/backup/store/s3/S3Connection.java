@@ -13,9 +13,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
-import javax.xml.stream.XMLStreamException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
@@ -41,6 +41,7 @@ public final class S3Connection implements AutoCloseable {
     private final String name;
     private final S3Settings settings;
     private final PartBuffers buffers;
+    private final LongSupplier nanoTime;
     private final KnownLengths lengths = new KnownLengths();
 
     /** Reading ahead may use only half of the connections, so that a reader always gets one for the object that it needs now. */
@@ -50,7 +51,9 @@ public final class S3Connection implements AutoCloseable {
     private final Map<String, AdaptiveRateLimiter> limiters = new ConcurrentHashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    private S3Connection(S3Settings settings, PartBuffers buffers, S3Environment environment) throws StoreException {
+    private S3Connection(S3Settings settings, PartBuffers buffers, S3Environment environment, LongSupplier nanoTime)
+            throws StoreException {
+        this.nanoTime = nanoTime;
         this.settings = settings;
         this.buffers = buffers;
         this.readAhead = new ObjectStore.ReadAhead(
@@ -79,12 +82,14 @@ public final class S3Connection implements AutoCloseable {
      * Creates a client. It connects with its first request.
      *
      * @param buffers for the uploads of this client
+     * @param nanoTime measures how long a bucket throttles
      * @throws StoreException if the environment has malformed settings
      */
-    public static S3Connection open(S3Settings settings, PartBuffers buffers, S3Environment environment)
+    public static S3Connection open(
+            S3Settings settings, PartBuffers buffers, S3Environment environment, LongSupplier nanoTime)
             throws StoreException {
         try {
-            return new S3Connection(settings, buffers, environment);
+            return new S3Connection(settings, buffers, environment, nanoTime);
         } catch (RuntimeException e) {
             throw new StoreException(
                     Kind.REFUSED,
@@ -101,19 +106,12 @@ public final class S3Connection implements AutoCloseable {
                 .defaultProfileName(profile.name())
                 .scheduledExecutorService(timer)
                 .addExecutionInterceptor(failedHost)
+                .addExecutionInterceptor(new RetryAfterHeader())
                 .apiCallAttemptTimeout(settings.requestTimeout())
-                .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
-                        .maxAttempts(settings.attempts())
-                        // After an outage, the circuit breaker would block retries until hundreds of requests have
-                        // succeeded. Jobs use a growing backoff instead.
-                        .circuitBreakerEnabled(false)
-                        // Retries if a response without Content-Length ends early.
-                        .retryOnExceptionOrCauseInstanceOf(XMLStreamException.class)
-                        .build());
+                .retryStrategy(PatientRetryStrategy.of(settings.attempts()));
     }
 
     private S3Client newClient(S3Endpoint endpoint, AwsProfile profile, FailedHostInterceptor failedHost) {
-        ClientOverrideConfiguration.Builder overrides = configuration(profile, failedHost);
         S3ClientBuilder builder = S3Client.builder()
                 .httpClient(http)
                 .region(endpoint.region())
@@ -126,8 +124,7 @@ public final class S3Connection implements AutoCloseable {
                 .disableMultiRegionAccessPoints(true)
                 .disableS3ExpressSessionAuth(true)
                 .crossRegionAccessEnabled(endpoint.crossRegion())
-                .overrideConfiguration(overrides
-                        .retryStrategy(new RetriesWithoutThrottling(overrides.retryStrategy()))
+                .overrideConfiguration(configuration(profile, failedHost)
                         .addExecutionInterceptor(new AttemptCount())
                         .addExecutionInterceptor(new EncryptionHeaders(settings))
                         .build());
@@ -168,7 +165,8 @@ public final class S3Connection implements AutoCloseable {
     }
 
     AdaptiveRateLimiter limiter(String bucket) {
-        return limiters.computeIfAbsent(bucket, name -> AdaptiveRateLimiter.until(closed));
+        return limiters.computeIfAbsent(
+                bucket, name -> new AdaptiveRateLimiter(nanoTime, nanos -> !closed.await(nanos, TimeUnit.NANOSECONDS)));
     }
 
     /** Returns the time limit for one attempt at a request with a body. */

@@ -108,9 +108,14 @@ final class S3Errors {
                 || (e instanceof AwsServiceException service && service.isThrottlingException());
     }
 
-    /** Returns whether the store throttles, or sends a status that stores and proxies use both for throttling and for an outage. */
-    static boolean mayBeThrottling(SdkException e) {
-        return isThrottling(e) || status(e) == UNAVAILABLE;
+    /** Returns whether the status is the one that stores and proxies use both for throttling and for an outage. */
+    static boolean isUnavailable(SdkException e) {
+        return status(e) == UNAVAILABLE;
+    }
+
+    /** Returns whether another attempt is worth it. STS also refuses a valid token if it cannot reach the issuer for a moment. */
+    static boolean mayPassAtOnce(SdkException e) {
+        return isThrottling(e) || code(e).equals("InvalidIdentityToken");
     }
 
     /** Returns whether the store has served the request, and the error only tells that an object exists or is missing. */
@@ -120,9 +125,7 @@ final class S3Errors {
 
     /** Returns whether a request certainly had no effect, and no earlier attempt had one. */
     static boolean isRefused(SdkException e) {
-        boolean first = Integer.valueOf(1).equals(e.numAttempts())
-                && Stream.of(e.getSuppressed()).noneMatch(AwsServiceException.class::isInstance);
-        return first && isClientError(e) && !isAnswer(e);
+        return Integer.valueOf(1).equals(e.numAttempts()) && isClientError(e) && !isAnswer(e);
     }
 
     static boolean isClientError(SdkException e) {

@@ -149,7 +149,7 @@ public record S3Reasons(SdkException e, S3Operation operation, S3Location locati
                         "the request was cut or damaged on its way",
                         "If that recurs, check the network and any proxy.");
             case "AuthorizationHeaderMalformed", "IllegalLocationConstraintException" -> region();
-            case "SlowDown", "KMS.ThrottlingException", "RequestRateLimitExceeded" -> throttling();
+            case "SlowDown", "KMS.ThrottlingException", "RequestRateLimitExceeded" -> Diagnosis.ofThrottling(answer());
             default ->
                 code.startsWith("KMS.")
                         ? because("it cannot use the KMS key", "Check that " + KMS_KEY + " exists and is enabled.")
@@ -185,7 +185,7 @@ public record S3Reasons(SdkException e, S3Operation operation, S3Location locati
                 because(
                         "the request is too large",
                         "Raise the limit on request bodies in the store, or in the proxy in front of it.");
-            case 429 -> throttling();
+            case 429 -> Diagnosis.ofThrottling(answer());
             case 502, 503, 504 ->
                 because(
                         "the store is down or overloaded, or a proxy cannot reach it",
@@ -199,10 +199,6 @@ public record S3Reasons(SdkException e, S3Operation operation, S3Location locati
                                 .andLogHas("its message")
                                 .and("Check s3-endpoint" + OTHER_SETTINGS + " against it.");
         };
-    }
-
-    private Diagnosis throttling() {
-        return because("it gets too many requests", "If that lasts, raise its rate limit, or lower the load on it.");
     }
 
     private Diagnosis denial() {

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.regions.Region;
@@ -66,22 +65,11 @@ final class StsRoles {
     }
 
     private static StsClient client(Access access, AwsCredentialsProvider credentials) {
-        ClientOverrideConfiguration.Builder configuration = access.configuration().toBuilder();
-        access.configuration()
-                .retryStrategy()
-                .ifPresent(retries -> configuration.retryStrategy(retries.toBuilder()
-                        .retryOnException(StsRoles::isTokenRefused)
-                        .build()));
         return StsClient.builder()
                 .httpClient(access.http())
                 .region(access.region())
                 .credentialsProvider(credentials)
-                .overrideConfiguration(configuration.build())
+                .overrideConfiguration(access.configuration())
                 .build();
-    }
-
-    /** STS also answers so if it cannot reach the issuer of a valid token for a moment. */
-    private static boolean isTokenRefused(Throwable e) {
-        return e instanceof AwsServiceException answer && S3Errors.code(answer).equals("InvalidIdentityToken");
     }
 }

@@ -59,7 +59,8 @@ class AmazonRulesTest {
         S3Connection connection = S3Connection.open(
                 settings.build(),
                 new PartBuffers(Path.of("unused"), PartBuffers.MAX_PARTS),
-                new S3Environment(name -> null, variables::get));
+                new S3Environment(name -> null, variables::get),
+                System::nanoTime);
         connections.add(connection);
         return new S3Store(connection, new S3Location(FakeS3.BUCKET, "kv"));
     }

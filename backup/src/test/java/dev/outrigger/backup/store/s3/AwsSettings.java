@@ -62,7 +62,8 @@ final class AwsSettings implements AutoCloseable {
         S3Connection connection = S3Connection.open(
                 S3Settings.builder().attempts(2).build(),
                 new PartBuffers(home, 1),
-                new S3Environment(properties::get, variables::get));
+                new S3Environment(properties::get, variables::get),
+                System::nanoTime);
         connections.add(connection);
         return new S3Store(connection, new S3Location(FakeS3.BUCKET, "kv"));
     }

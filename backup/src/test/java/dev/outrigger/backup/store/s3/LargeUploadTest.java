@@ -74,7 +74,8 @@ class LargeUploadTest {
             try (S3Connection connection = S3Connection.open(
                     S3ProxyClients.settings(URI.create(arguments[0])).build(),
                     buffers,
-                    S3ProxyClients.NO_ENVIRONMENT)) {
+                    S3ProxyClients.NO_ENVIRONMENT,
+                    System::nanoTime)) {
                 ObjectStore store = new S3Store(connection, new S3Location("Old_Rules", ""));
                 List<Future<StoredObject>> uploads = new ArrayList<>();
                 for (int i = 0; i < UPLOADS; i++) {

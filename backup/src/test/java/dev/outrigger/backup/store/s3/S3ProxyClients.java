@@ -21,7 +21,8 @@ final class S3ProxyClients {
     static S3Connection connect(S3Settings settings) {
         Path directory = Path.of(System.getProperty("java.io.tmpdir"), "outrigger-parts");
         try {
-            return S3Connection.open(settings, new PartBuffers(directory, PartBuffers.MAX_PARTS), NO_ENVIRONMENT);
+            return S3Connection.open(
+                    settings, new PartBuffers(directory, PartBuffers.MAX_PARTS), NO_ENVIRONMENT, System::nanoTime);
         } catch (StoreException e) {
             throw new UncheckedIOException(e);
         }

@@ -216,7 +216,8 @@ class S3StoreTest extends ObjectStoreContract {
         try (ObjectStoreFactory stores = new ObjectStoreFactory(
                 AllowedLocations.of(List.of(new S3Location(S3Proxy.BUCKET, ""))),
                 S3ProxyClients.settings(SERVER.get().endpoint()).build(),
-                Path.of("parts"))) {
+                Path.of("parts"),
+                System::nanoTime)) {
             for (String place : List.of("x", "y")) {
                 try (ObjectStore one = stores.open(new S3Location(S3Proxy.BUCKET, prefix + place))) {
                     one.putIfAbsent(NAME, HELLO);

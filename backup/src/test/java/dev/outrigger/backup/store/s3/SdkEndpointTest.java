@@ -90,7 +90,10 @@ class SdkEndpointTest {
         }
         variables.forEach(SystemSettingUtilsTestBackdoor::addEnvironmentVariableOverride);
         return S3Connection.open(
-                given.build(), new PartBuffers(home, 1), new S3Environment(name -> null, variables::get));
+                given.build(),
+                new PartBuffers(home, 1),
+                new S3Environment(name -> null, variables::get),
+                System::nanoTime);
     }
 
     /** Checks the URL and the region of a request, and ends it before it is sent. */

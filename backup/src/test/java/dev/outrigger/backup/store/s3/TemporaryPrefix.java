@@ -38,7 +38,10 @@ public final class TemporaryPrefix implements AutoCloseable {
     public static TemporaryPrefix below(S3Location parent, S3Settings settings, Path directory) throws IOException {
         S3Location location = (S3Location) parent.child("outrigger-test-" + UUID.randomUUID());
         S3Connection connection = S3Connection.open(
-                settings, new PartBuffers(directory, PartBuffers.MAX_PARTS), S3Environment.ofProcess());
+                settings,
+                new PartBuffers(directory, PartBuffers.MAX_PARTS),
+                S3Environment.ofProcess(),
+                System::nanoTime);
         TemporaryPrefix prefix = new TemporaryPrefix(connection, location);
         try {
             prefix.tryRemoval();

@@ -13,9 +13,15 @@ import dev.outrigger.backup.store.s3.FakeS3.Call;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,14 +45,15 @@ class ThrottledStoreTest {
     @BeforeEach
     void start() throws IOException {
         s3 = new FakeS3();
-        connect(1);
+        connect(1, System::nanoTime);
     }
 
-    private void connect(int attempts) throws IOException {
+    private void connect(int attempts, LongSupplier nanoTime) throws IOException {
         connection = S3Connection.open(
                 s3.settings().attempts(attempts).build(),
                 new PartBuffers(directory, PartBuffers.MAX_PARTS),
-                new S3Environment(name -> null, name -> null));
+                new S3Environment(name -> null, name -> null),
+                nanoTime);
         store = new S3Store(connection, new S3Location(FakeS3.BUCKET, "kv"));
     }
 
@@ -100,6 +107,24 @@ class ThrottledStoreTest {
     }
 
     @Test
+    void retryAfterHoldsBackEvenAHeadUntilTheClockHasPassedIt() throws IOException {
+        AtomicLong seconds = new AtomicLong();
+        List<Long> sentAt = new CopyOnWriteArrayList<>();
+        connection.close();
+        connect(1, () -> Duration.ofSeconds(seconds.addAndGet(20)).toNanos());
+        s3.fault = call -> {
+            sentAt.add(seconds.get());
+            return Optional.of(new Answer(503, Map.of("Retry-After", "86400"), new byte[0]))
+                    .filter(any -> sentAt.size() == 1);
+        };
+
+        assertThat(store.stat(NAME)).isEmpty();
+
+        assertThat(sentAt).hasSize(2);
+        assertThat(sentAt.getLast() - sentAt.getFirst()).isBetween(300L, 600L);
+    }
+
+    @Test
     void aReadTellsWhyAHeadWasRefused() throws IOException {
         s3.fault = call -> Optional.of(SLOW_DOWN).filter(any -> s3.calls.size() <= 2);
         assertThat(store.stat(NAME)).isEmpty();
@@ -130,7 +155,7 @@ class ThrottledStoreTest {
     @Test
     void aStoreThatIsDownCostsAHeadOneMoreRequestAndOthersNone() throws IOException {
         connection.close();
-        connect(3);
+        connect(3, System::nanoTime);
         s3.answer(".*", Answer.error(503, "ServiceUnavailable"));
 
         assertThatThrownBy(() -> store.stat(NAME)).isInstanceOf(StoreException.class);

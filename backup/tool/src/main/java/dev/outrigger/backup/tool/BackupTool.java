@@ -209,7 +209,8 @@ public final class BackupTool {
             StoreAddress address = new StoreAddress(Optional.ofNullable(endpoint), Optional.ofNullable(region))
                     .completedBy(variables, aws, location);
             variables.reportUse(location);
-            try (ReadOnlyStores stores = new ReadOnlyStores(address, aws)) {
+            try (ReadOnlyStores stores =
+                    new ReadOnlyStores(address, aws, invocation.outages().ticker()::nanoTime)) {
                 OpenLocation at = new OpenLocation(stores, location, keys, output, invocation);
                 at.requireExists();
                 use.at(at);

@@ -16,6 +16,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Opens stores for reading. Unlike a node, it has no roots, probes nothing and removes no leftovers. Used by one thread. */
@@ -23,10 +24,12 @@ final class ReadOnlyStores implements AutoCloseable {
 
     private final StoreAddress address;
     private final S3Environment environment;
+    private final LongSupplier nanoTime;
 
     private @Nullable S3Connection connection;
 
-    ReadOnlyStores(StoreAddress address, S3Environment environment) {
+    ReadOnlyStores(StoreAddress address, S3Environment environment, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.address = address;
         this.environment = environment;
     }
@@ -38,7 +41,7 @@ final class ReadOnlyStores implements AutoCloseable {
         }
         if (connection == null) {
             // Only an upload would use the buffers and their directory.
-            connection = S3Connection.open(settings(), new PartBuffers(Path.of("unused"), 1), environment);
+            connection = S3Connection.open(settings(), new PartBuffers(Path.of("unused"), 1), environment, nanoTime);
         }
         return new ReadOnlyStore(new S3Store(connection, (S3Location) location));
     }

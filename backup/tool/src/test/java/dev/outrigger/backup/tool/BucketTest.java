@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +98,21 @@ class BucketTest extends ToolTestBase {
 
         assertThat(run.code()).isZero();
         assertThat(run.err()).containsOnlyOnce("The download waits, and then resumes");
+    }
+
+    @Test
+    void aCommandOutlastsTwoMinutesOfThrottling() {
+        AtomicLong seconds = new AtomicLong();
+        bucket.isThrottling = () -> seconds.get() <= 120 && seconds.addAndGet(25) > 0;
+
+        Run run = Run.during(
+                new OutageTracker(() -> Duration.ofSeconds(seconds.get()).toNanos(), Duration.ZERO),
+                home,
+                Map.of("AWS_REGION", "eu-west-3"),
+                ("list" + AT + "--s3-endpoint " + bucket.endpoint()).split(" +"));
+
+        assertThat(run.succeeded().out()).contains("b1");
+        assertThat(bucket.throttled).hasValue(5);
     }
 
     @Test

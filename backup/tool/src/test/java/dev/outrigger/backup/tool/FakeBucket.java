@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /** Serves a directory as the bucket {@code backups} on loopback, and records all requests. */
 final class FakeBucket implements AutoCloseable {
@@ -36,6 +37,9 @@ final class FakeBucket implements AutoCloseable {
 
     /** Further requests in the same second get 503 SlowDown, and are only counted. */
     volatile int requestsPerSecond = Integer.MAX_VALUE;
+
+    /** While it holds, all requests get that answer. */
+    volatile BooleanSupplier isThrottling = () -> false;
 
     final AtomicInteger throttled = new AtomicInteger();
 
@@ -65,7 +69,7 @@ final class FakeBucket implements AutoCloseable {
 
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
-            if (isOverLimit()) {
+            if (isOverLimit() || isThrottling.getAsBoolean()) {
                 throttle(exchange);
                 return;
             }

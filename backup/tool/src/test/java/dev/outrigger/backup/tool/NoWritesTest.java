@@ -74,8 +74,8 @@ class NoWritesTest extends ToolTestBase {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theStoreOfTheToolRefusesEachWrite(boolean inPieces) throws Exception {
-        try (ReadOnlyStores stores =
-                new ReadOnlyStores(new StoreAddress(Optional.empty(), Optional.empty()), S3Environment.ofProcess())) {
+        try (ReadOnlyStores stores = new ReadOnlyStores(
+                new StoreAddress(Optional.empty(), Optional.empty()), S3Environment.ofProcess(), System::nanoTime)) {
             ObjectStore location = stores.open(Location.parse(backups.directory.toString()));
             ObjectStore store = inPieces ? location.pieces() : location;
             ObjectName name = new ObjectName("a");

@@ -76,8 +76,8 @@ class FullDiskJobsTest {
             assumeTrue(disk.isMounted(), "this process may not mount a file system");
             Location location = Location.parse("file://" + small.toRealPath());
             AllowedLocations roots = AllowedLocations.of(List.of(location));
-            try (ObjectStoreFactory stores =
-                            new ObjectStoreFactory(roots, S3Settings.builder().build(), data.resolve("parts"));
+            try (ObjectStoreFactory stores = new ObjectStoreFactory(
+                            roots, S3Settings.builder().build(), data.resolve("parts"), System::nanoTime);
                     ObjectStore store = stores.open(location)) {
                 BackupOutcome outcome =
                         attempt(tables, store, location, List.of()).run();
@@ -106,7 +106,8 @@ class FullDiskJobsTest {
             try (ObjectStoreFactory stores = new ObjectStoreFactory(
                             AllowedLocations.of(List.of(location)),
                             S3Settings.builder().build(),
-                            data.resolve("parts"));
+                            data.resolve("parts"),
+                            System::nanoTime);
                     ObjectStore store = stores.open(location)) {
                 assertThat(attempt(tables, store, location, List.of()).run().status())
                         .isEqualTo("failed");
