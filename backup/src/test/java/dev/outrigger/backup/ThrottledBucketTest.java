@@ -129,6 +129,20 @@ class ThrottledBucketTest {
         };
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', 202", "?dry_run=true, 200"})
+    void theStartOfARestoreOutlastsTwoMinutesOfThrottling(String query, String status) throws Exception {
+        at = new NodeAtRealStore(
+                directory, ROOT, builder -> builder.s3(s3.settings().build()));
+        at.backUp("b1");
+        throttleForTwoMinutes();
+
+        Response response =
+                at.node.send(Method.POST, "/restore" + query, at.request("b1", ",\"restore_mode\":\"overwrite\""));
+
+        assertThat(TestNode.awaitResponse(response)).startsWith(status);
+    }
+
     @Test
     void anotherRouteGivesUpEarlierAndNamesTheThrottling() throws Exception {
         at = new NodeAtRealStore(

@@ -81,11 +81,7 @@ public final class RestoreService {
         try {
             Planned planned = services.repositories()
                     .checks()
-                    .run(
-                            request.location(),
-                            TimedStoreCalls.TIMEOUT,
-                            () -> plan(request, restore, marked, unmark),
-                            unmark);
+                    .runPatiently(request.location(), () -> plan(request, restore, marked, unmark), unmark);
             try {
                 return store(planned);
             } catch (Exception e) {
@@ -138,9 +134,7 @@ public final class RestoreService {
 
     /** Checks a restore without running it. */
     public CheckedRestore dryRun(RestoreRequest request, DryRunDepth depth) throws Exception {
-        return services.repositories()
-                .checks()
-                .run(request.location(), TimedStoreCalls.TIMEOUT, () -> check(request, depth), () -> {});
+        return services.repositories().checks().runPatiently(request.location(), () -> check(request, depth), () -> {});
     }
 
     private CheckedRestore check(RestoreRequest request, DryRunDepth depth) throws Exception {
