@@ -19,9 +19,6 @@ import software.amazon.awssdk.core.exception.AbortedException;
  */
 final class AdaptiveRateLimiter {
 
-    /** How long a request, or all requests to a bucket, may be refused. The limit of Ceph refuses reads for up to two minutes. */
-    static final Duration MAX_THROTTLING = Duration.ofMinutes(3);
-
     /** Refusals that are further apart do not show that the bucket has refused everything in between. */
     private static final Duration MAX_GAP = Duration.ofSeconds(30);
 
@@ -135,9 +132,9 @@ final class AdaptiveRateLimiter {
      * @param isFirst whether it is the first refusal of this request. Later ones may concern only its object, and must not slow down the others
      * @param firstRefusedAt when this request was first refused
      * @param retryAfter holds for all requests to the bucket
-     * @return whether the request may be repeated
+     * @return for how long this request has been refused, or all requests to the bucket if that is longer
      */
-    synchronized boolean refused(boolean isFirst, long firstRefusedAt, Duration retryAfter) {
+    synchronized Duration refused(boolean isFirst, long firstRefusedAt, Duration retryAfter) {
         long now = now();
         long served = answers.get();
         // Refusals without an answer between them have one cause, so they lower the rate once.
@@ -151,6 +148,6 @@ final class AdaptiveRateLimiter {
         }
         refusedAt = now;
         notBefore = now + Math.max(notBefore - now, retryAfter.toNanos());
-        return Math.max(now - refusingSince, now - firstRefusedAt) < MAX_THROTTLING.toNanos();
+        return Duration.ofNanos(Math.max(now - refusingSince, now - firstRefusedAt));
     }
 }

@@ -1,6 +1,8 @@
 package dev.outrigger.backup.store.s3;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -28,6 +30,12 @@ import software.amazon.awssdk.retries.api.TokenAcquisitionFailedException;
  */
 record PatientRetryStrategy(RetryStrategy sdk) implements RetryStrategy {
 
+    /** How long a request may be refused if the store says that it throttles. The limit of Ceph refuses reads for up to two minutes. */
+    static final Duration MAX_THROTTLING = Duration.ofMinutes(3);
+
+    /** The same if the store is up, and sends only the status 503. */
+    static final Duration MAX_UNEXPLAINED = Duration.ofSeconds(30);
+
     private static final BackoffStrategy AFTER_FAILURE =
             BackoffStrategy.exponentialDelay(Duration.ofMillis(100), Duration.ofSeconds(20));
     private static final BackoffStrategy AFTER_REFUSAL =
@@ -38,29 +46,30 @@ record PatientRetryStrategy(RetryStrategy sdk) implements RetryStrategy {
 
     /**
      * @param mustStop see {@link dev.outrigger.backup.store.PatientStore#hurriedBy}
-     * @param isStoreUp asked when the status 503 has used up all attempts; may send a request
+     * @param witness asked for more patience when the status 503 has used up all attempts; zero if the store is down. May send a request
      */
-    record Caller(AdaptiveRateLimiter limiter, BooleanSupplier mustStop, BooleanSupplier isStoreUp) {
+    record Caller(AdaptiveRateLimiter limiter, BooleanSupplier mustStop, Supplier<Duration> witness) {
 
         /** Runs a call of a client with this strategy. */
         <T> T send(Supplier<T> request) {
             return ScopedValue.where(CALLER, Optional.of(this)).call(request::get);
         }
 
-        private boolean askStore() {
-            return ScopedValue.where(CALLER, Optional.empty()).call(isStoreUp::getAsBoolean);
+        private Duration askStore() {
+            return ScopedValue.where(CALLER, Optional.empty()).call(witness::get);
         }
     }
 
     /**
      * @param answers how many requests the bucket had served when this one last failed, or began
      * @param refusedAt the time of the first refusal
+     * @param patience the most that any refusal has earned
      */
-    private record Token(RetryToken ofSdk, long answers, int refusals, long refusedAt) implements RetryToken {}
+    private record Token(RetryToken ofSdk, long answers, int refusals, long refusedAt, Duration patience)
+            implements RetryToken {}
 
     static PatientRetryStrategy of(int attempts) {
-        // The other strategies read the AWS files, and fail if those are malformed.
-        return new PatientRetryStrategy(AwsRetryStrategy.legacyRetryStrategy().toBuilder()
+        return new PatientRetryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                 .maxAttempts(attempts)
                 .backoffStrategy(AFTER_FAILURE)
                 .throttlingBackoffStrategy(AFTER_FAILURE)
@@ -78,7 +87,7 @@ record PatientRetryStrategy(RetryStrategy sdk) implements RetryStrategy {
         caller().ifPresent(caller -> caller.limiter().awaitTurn(Duration.ZERO, caller.mustStop()));
         long answers = caller().map(caller -> caller.limiter().answers()).orElse(0L);
         return AcquireInitialTokenResponse.create(
-                new Token(sdk.acquireInitialToken(request).token(), answers, 0, 0), Duration.ZERO);
+                new Token(sdk.acquireInitialToken(request).token(), answers, 0, 0, Duration.ZERO), Duration.ZERO);
     }
 
     @Override
@@ -93,24 +102,31 @@ record PatientRetryStrategy(RetryStrategy sdk) implements RetryStrategy {
         long answers = limiter.answers();
         Duration retryAfter = request.suggestedDelay().orElse(Duration.ZERO);
         Optional<RefreshRetryTokenResponse> attempt = nextAttempt(token, failure);
-        boolean isThrottled = S3Errors.isThrottling(failure)
-                || (retryAfter.isPositive() && S3Errors.status(failure) >= 500)
-                || (S3Errors.isUnavailable(failure)
-                        && (answers != token.answers() || (attempt.isEmpty() && caller.askStore())));
-        if (isThrottled) {
+        Duration patience = Duration.ZERO;
+        if (S3Errors.isThrottling(failure) || (retryAfter.isPositive() && S3Errors.status(failure) >= 500)) {
+            patience = MAX_THROTTLING;
+        } else if (S3Errors.isUnavailable(failure) && answers != token.answers()) {
+            patience = MAX_UNEXPLAINED;
+        } else if (S3Errors.isUnavailable(failure) && attempt.isEmpty()) {
+            patience = caller.askStore();
+        }
+        if (patience.isPositive()) {
             long refusedAt = token.refusals() == 0 ? limiter.now() : token.refusedAt();
-            boolean hasTime = limiter.refused(token.refusals() == 0, refusedAt, retryAfter);
-            token = new Token(token.ofSdk(), answers, token.refusals() + 1, refusedAt);
+            Duration refused = limiter.refused(token.refusals() == 0, refusedAt, retryAfter);
+            patience = Collections.max(List.of(patience, token.patience()));
+            token = new Token(token.ofSdk(), answers, token.refusals() + 1, refusedAt, patience);
             if (!caller.mustStop().getAsBoolean()) {
+                if (refused.compareTo(patience) >= 0) {
+                    throw end(request);
+                }
                 attempt = Optional.of(RefreshRetryTokenResponse.create(
-                                token.ofSdk(), AFTER_REFUSAL.computeDelay(token.refusals() + 1)))
-                        .filter(any -> hasTime);
+                        token.ofSdk(), AFTER_REFUSAL.computeDelay(token.refusals() + 1)));
             }
         }
         RefreshRetryTokenResponse next = attempt.filter(it -> limiter.awaitTurn(it.delay(), caller.mustStop()))
                 .orElseThrow(() -> end(request));
         return RefreshRetryTokenResponse.create(
-                new Token(next.token(), answers, token.refusals(), token.refusedAt()), Duration.ZERO);
+                new Token(next.token(), answers, token.refusals(), token.refusedAt(), token.patience()), Duration.ZERO);
     }
 
     private Optional<RefreshRetryTokenResponse> nextAttempt(Token token, SdkException failure) {

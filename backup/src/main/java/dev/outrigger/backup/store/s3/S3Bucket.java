@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -70,7 +71,7 @@ record S3Bucket(S3Connection connection, S3Location location, Runnable answered,
      * @throws SdkException if the request fails
      */
     <T> T send(Function<S3Client, T> request) {
-        return sendUnlessDown(request, () -> false);
+        return sendUnlessDown(request, () -> Duration.ZERO);
     }
 
     /**
@@ -83,16 +84,19 @@ record S3Bucket(S3Connection connection, S3Location location, Runnable answered,
         return sendUnlessDown(request, () -> {
             try {
                 witness.accept(connection.client());
-                return true;
+                return PatientRetryStrategy.MAX_UNEXPLAINED;
             } catch (SdkException e) {
+                if (S3Errors.isThrottling(e)) {
+                    return PatientRetryStrategy.MAX_THROTTLING;
+                }
                 // Only a store that is up can tell that an object is missing, empty or archived.
-                return S3Errors.isThrottling(e) || S3Errors.isClientError(e);
+                return S3Errors.isClientError(e) ? PatientRetryStrategy.MAX_UNEXPLAINED : Duration.ZERO;
             }
         });
     }
 
-    private <T> T sendUnlessDown(Function<S3Client, T> request, BooleanSupplier isStoreUp) {
-        T answer = new PatientRetryStrategy.Caller(connection.limiter(bucketName()), mustStop, isStoreUp)
+    private <T> T sendUnlessDown(Function<S3Client, T> request, Supplier<Duration> witness) {
+        T answer = new PatientRetryStrategy.Caller(connection.limiter(bucketName()), mustStop, witness)
                 .send(() -> request.apply(connection.client()));
         answered.run();
         return answer;

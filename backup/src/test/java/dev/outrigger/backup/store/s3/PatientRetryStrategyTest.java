@@ -25,13 +25,13 @@ class PatientRetryStrategyTest {
     private static final int ATTEMPTS = 4;
     private static final Answer OK = new Answer(204, Map.of(), new byte[0]);
     private static final Answer SLOW_DOWN = Answer.error(503, "SlowDown");
-    private static final Duration LIMIT = AdaptiveRateLimiter.MAX_THROTTLING;
+    private static final Duration LIMIT = PatientRetryStrategy.MAX_THROTTLING;
 
     private long now;
     private int sleeps;
     private int sent;
     private BooleanSupplier mustStop = () -> false;
-    private boolean isStoreUp;
+    private Duration ofWitness = Duration.ZERO;
     private Supplier<Answer> store = () -> OK;
 
     private final AdaptiveRateLimiter limiter = new AdaptiveRateLimiter(() -> now, nanos -> {
@@ -67,7 +67,7 @@ class PatientRetryStrategyTest {
     private void send(Supplier<Answer> answers) {
         store = answers;
         sent = 0;
-        new PatientRetryStrategy.Caller(limiter, mustStop, () -> isStoreUp)
+        new PatientRetryStrategy.Caller(limiter, mustStop, () -> ofWitness)
                 .send(() ->
                         client.deleteObject(delete -> delete.bucket("backups").key("a")));
     }
@@ -199,8 +199,8 @@ class PatientRetryStrategyTest {
             limiter.answered();
             return sent < 3 * ATTEMPTS ? Answer.error(503, "") : OK;
         });
-        isStoreUp = true;
-        assertThat(timeToFail(Answer.error(503, ""))).isGreaterThanOrEqualTo(LIMIT);
+        ofWitness = PatientRetryStrategy.MAX_UNEXPLAINED;
+        assertThat(timeToFail(Answer.error(503, ""))).isBetween(ofWitness, ofWitness.plusSeconds(3));
     }
 
     @Test

@@ -125,6 +125,22 @@ class ThrottledStoreTest {
     }
 
     @Test
+    void aHeadOutlastsTwoMinutesOnlyIfAReadShowsThatTheStoreThrottles() throws IOException {
+        AtomicLong seconds = new AtomicLong();
+        connection.close();
+        connect(1, () -> Duration.ofSeconds(seconds.get()).toNanos());
+        s3.fault = call -> Optional.of(SLOW_DOWN).filter(any -> seconds.addAndGet(12) <= 125);
+        assertThat(store.stat(NAME)).isEmpty();
+
+        seconds.addAndGet(1_000);
+        s3.calls.clear();
+        s3.fault = call -> Optional.of(SLOW_DOWN)
+                .filter(any -> call.operation().equals("HeadObject") && seconds.addAndGet(20) > 0);
+        assertThatThrownBy(() -> store.stat(NAME)).isInstanceOf(StoreException.class);
+        assertThat(s3.calls).hasSize(6);
+    }
+
+    @Test
     void aReadTellsWhyAHeadWasRefused() throws IOException {
         s3.fault = call -> Optional.of(SLOW_DOWN).filter(any -> s3.calls.size() <= 2);
         assertThat(store.stat(NAME)).isEmpty();
