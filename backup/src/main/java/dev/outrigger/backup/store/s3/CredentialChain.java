@@ -10,6 +10,7 @@ import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.s3.CredentialAdvice.Client;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -29,17 +30,16 @@ record CredentialChain(S3Environment environment, AwsProfile profile, StsRoles.A
         if (settings.credentials().isPresent()) {
             return ofHost(settings.credentials().get());
         }
-        try {
-            return keysOr(keys().isPresent() ? withoutKeys() : firstAfterKeys());
-        } catch (NoClassDefFoundError e) {
-            throw new StoreException(Kind.REFUSED, withoutSts(), e);
-        }
+        return keysOr(keys().isPresent() ? withoutKeys() : firstAfterKeys());
     }
 
-    Diagnosis withoutSts() {
-        return new Diagnosis(
-                "AWS_WEB_IDENTITY_TOKEN_FILE or " + profile + " names a role, but the library for it is missing.",
-                "Add software.amazon.awssdk:sts to the class path.");
+    private MalformedAwsSettingsException withoutSts(NoClassDefFoundError e) {
+        return new MalformedAwsSettingsException(
+                new Diagnosis(
+                        "AWS_WEB_IDENTITY_TOKEN_FILE or " + profile
+                                + " names a role, but the library for it is missing.",
+                        "Add software.amazon.awssdk:sts to the class path."),
+                e);
     }
 
     private static CredentialSource ofHost(Supplier<S3Credentials> host) {
@@ -70,15 +70,17 @@ record CredentialChain(S3Environment environment, AwsProfile profile, StsRoles.A
     }
 
     private Optional<CredentialSource> keys() {
-        return keys("aws.accessKeyId", "aws.secretAccessKey", "aws.sessionToken")
-                .or(() -> keys("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN"));
+        return keys(environment::first, "aws.accessKeyId", "aws.secretAccessKey", "aws.sessionToken")
+                .or(() -> keys(environment::first, "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN"));
     }
 
-    private Optional<CredentialSource> keys(String accessName, String secretName, String tokenName) {
-        Optional<String> access = environment.first(accessName);
-        Optional<String> secret = environment.first(secretName);
+    /** Unlike the providers of the SDK, this tells a key that lacks its other half from no key. */
+    static Optional<CredentialSource> keys(
+            Function<String, Optional<String>> values, String accessName, String secretName, String tokenName) {
+        Optional<String> access = values.apply(accessName);
+        Optional<String> secret = values.apply(secretName);
         if (access.isPresent() && secret.isPresent()) {
-            AwsCredentials keys = toAws(access.get(), secret.get(), environment.first(tokenName));
+            AwsCredentials keys = toAws(access.get(), secret.get(), values.apply(tokenName));
             return Optional.of(new CredentialSource(() -> keys, withoutKeys().explanation(), () -> {}));
         }
         return access.or(() -> secret)
@@ -88,15 +90,27 @@ record CredentialChain(S3Environment environment, AwsProfile profile, StsRoles.A
 
     private CredentialSource firstAfterKeys() throws StoreException {
         Optional<String> token = environment.first("aws.webIdentityTokenFile", "AWS_WEB_IDENTITY_TOKEN_FILE");
-        if (token.isPresent()) {
-            return webIdentity(Path.of(token.get()));
+        try {
+            return token.isPresent() ? webIdentity(Path.of(token.get())) : ReloadingCredentials.of(this);
+        } catch (NoClassDefFoundError e) {
+            throw withoutSts(e);
         }
-        return ReloadingCredentials.of(this);
     }
 
-    /** Returns the source for a profile that says nothing about credentials. */
-    CredentialSource afterProfile() {
-        return containerVariable().isPresent() ? container() : machine();
+    /** Returns the source of the profile, or the next one if the profile says nothing about credentials. */
+    CredentialSource profileOrLater() throws MalformedAwsSettingsException {
+        profile.requireReadable("the credentials", "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+        if (profile.isMissing()) {
+            return CredentialSource.broken("", "Correct AWS_PROFILE: " + profile + " does not exist.");
+        }
+        if (!ProfileCredentials.isSetUp(profile)) {
+            return containerVariable().isPresent() ? container() : machine();
+        }
+        try {
+            return new ProfileCredentials(this).of(profile, 0);
+        } catch (NoClassDefFoundError e) {
+            throw withoutSts(e);
+        }
     }
 
     private CredentialSource webIdentity(Path token) throws StoreException {
@@ -106,14 +120,20 @@ record CredentialChain(S3Environment environment, AwsProfile profile, StsRoles.A
                         Kind.REFUSED,
                         "AWS_WEB_IDENTITY_TOKEN_FILE is set, but AWS_ROLE_ARN is not.",
                         "Set it to the role that the token may assume."));
+        if (environment
+                .first("aws.endpointUrlSts", "aws.endpointUrl", "AWS_ENDPOINT_URL_STS", "AWS_ENDPOINT_URL")
+                .or(() -> profile.endpoint("sts"))
+                .isEmpty()) {
+            profile.requireReadable("the endpoint of STS", "set AWS_ENDPOINT_URL_STS");
+        }
         return StsRoles.withToken(
-                sts,
+                this,
                 role,
                 environment.first("aws.roleSessionName", "AWS_ROLE_SESSION_NAME"),
                 token,
                 new CredentialAdvice(
                         "The web identity",
-                        "the answer of STS is not understood",
+                        StsRoles.USUAL_CAUSE,
                         "Check that the file in AWS_WEB_IDENTITY_TOKEN_FILE can be read, and that STS can be reached.",
                         Client.OWN_WEB_IDENTITY));
     }

@@ -16,8 +16,12 @@ final class FailedHostInterceptor implements ExecutionInterceptor {
 
     private static final ExecutionAttribute<SdkHttpRequest> SENT = new ExecutionAttribute<>("OutriggerRequest");
 
+    private static final String OWN_STS =
+            "That STS is Amazon's. If the role is one of your store, set AWS_ENDPOINT_URL_STS to the STS of the store.";
+
     private final Proxies proxies;
     private final String hint;
+    private final boolean isStoreElsewhere;
 
     /**
      * Where a request went. Has no credentials.
@@ -48,8 +52,8 @@ final class FailedHostInterceptor implements ExecutionInterceptor {
         }
     }
 
-    FailedHostInterceptor(S3Settings settings, Proxies proxies, AwsProfile profile) {
-
+    FailedHostInterceptor(S3Settings settings, Optional<URI> store, Proxies proxies, AwsProfile profile) {
+        this.isStoreElsewhere = store.filter(url -> !S3Endpoint.isAmazon(url)).isPresent();
         this.proxies = proxies;
         this.hint = profile.mistake()
                 .filter(text -> AwsProfile.isUsedWith(settings))
@@ -75,7 +79,10 @@ final class FailedHostInterceptor implements ExecutionInterceptor {
     public void onExecutionFailure(Context.FailedExecution context, ExecutionAttributes attributes) {
         SdkHttpRequest sent = attributes.getAttribute(SENT);
         if (sent != null) {
-            Route route = new Route(nameOf(sent.getUri()), proxy(sent), hint);
+            // Only STS can be at Amazon while the store is not. That may be right, so it is no error by itself.
+            boolean isStsOfAmazon = isStoreElsewhere && S3Endpoint.isAmazon(sent.getUri());
+            Route route = new Route(
+                    nameOf(sent.getUri()), proxy(sent), isStsOfAmazon ? (OWN_STS + " " + hint).strip() : hint);
             context.exception().addSuppressed(new HostNoteException(route));
         }
     }

@@ -4,7 +4,7 @@ import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.StoreException;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown if the profile files, or an endpoint or a file of authorities that they or a variable name, cannot be used. No request was sent. */
+/** Thrown if the profile files, or an endpoint, a role or a file of authorities that they or a variable name, cannot be used. No request was sent. */
 public final class MalformedAwsSettingsException extends StoreException {
 
     private static final long serialVersionUID = 1L;

@@ -1,47 +1,36 @@
 package dev.outrigger.backup.store.s3;
 
 import java.io.File;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
-import software.amazon.awssdk.profiles.ProfileFileLocation;
 
 /**
  * Chooses among the profile and the sources after it, and chooses again when the AWS files change. Other programs rotate the keys in these
- * files, or write them only after the start. Safe for use by many threads.
+ * files, or write them only after the start, which the SDK would not notice. Safe for use by many threads.
  */
 final class ReloadingCredentials {
 
-    private final List<Path> files =
-            List.of(ProfileFileLocation.credentialsFilePath(), ProfileFileLocation.configurationFilePath());
+    private final List<File> files = AwsProfile.AwsFile.ofProcess().stream()
+            .map(file -> file.path().toFile())
+            .toList();
 
     // Guarded by this.
     private CredentialChain chain;
     private CredentialSource source;
     private List<Stamp> stamps = List.of();
 
-    /** Whether the source only reports that the files cannot be used, and so is not that of the chain. Guarded by this. */
-    private boolean isUnusable;
-
     /** Whether the latest request has got credentials. */
     private volatile boolean works;
 
     /** The files are parsed only after a change, because the SDK logs their flaws each time. */
-    private record Stamp(long modified, long bytes, boolean isReadable) {
+    private record Stamp(long modified, long bytes, boolean isReadable) {}
 
-        static Stamp of(Path path) {
-            File file = path.toFile();
-            return new Stamp(file.lastModified(), file.length(), file.canRead());
-        }
-    }
-
-    private ReloadingCredentials(CredentialChain chain) {
+    private ReloadingCredentials(CredentialChain chain) throws MalformedAwsSettingsException {
         this.chain = chain;
-        this.source = new ProfileCredentials(chain).find().orElseGet(chain::afterProfile);
+        this.source = chain.profileOrLater();
     }
 
-    static CredentialSource of(CredentialChain chain) {
+    static CredentialSource of(CredentialChain chain) throws MalformedAwsSettingsException {
         ReloadingCredentials credentials = new ReloadingCredentials(chain);
         return new CredentialSource(
                 credentials::resolve, CredentialChain.withoutKeys().explanation(), credentials::release);
@@ -59,45 +48,31 @@ final class ReloadingCredentials {
     }
 
     private CredentialSource current() {
-        List<Stamp> now = files.stream().map(Stamp::of).toList();
+        List<Stamp> now = files.stream()
+                .map(file -> new Stamp(file.lastModified(), file.length(), file.canRead()))
+                .toList();
         synchronized (this) {
             if (!now.equals(stamps)) {
                 stamps = now;
-                reload();
+                reload(AwsProfile.load());
             }
             return source;
         }
     }
 
     /** A source that works gives way only to another one in the profile, since a file is empty or cut off while it is rewritten. */
-    private synchronized void reload() {
-        try {
-            AwsProfile profile = AwsProfile.load();
-            if (profile.equals(chain.profile()) && !isUnusable) {
-                return;
-            }
-            CredentialChain next = new CredentialChain(chain.environment(), profile, chain.sts());
-            Optional<CredentialSource> found =
-                    works && profile.isMissing() ? Optional.empty() : new ProfileCredentials(next).find();
-            if (found.isPresent() || !works) {
-                replace(found.orElseGet(next::afterProfile));
-                chain = next;
-                isUnusable = false;
-            }
-        } catch (MalformedAwsSettingsException e) {
-            if (!works) {
-                replace(CredentialSource.broken(e.diagnosis(), e));
-                isUnusable = true;
-            }
-        } catch (NoClassDefFoundError e) {
-            replace(CredentialSource.broken(chain.withoutSts(), e));
-            isUnusable = true;
+    private synchronized void reload(AwsProfile profile) {
+        boolean isUsable = profile.flaws().isEmpty() && ProfileCredentials.isSetUp(profile);
+        if (profile.equals(chain.profile()) || (works && !isUsable)) {
+            return;
         }
-    }
-
-    private synchronized void replace(CredentialSource next) {
         release();
-        source = next;
+        chain = new CredentialChain(chain.environment(), profile, chain.sts());
+        try {
+            source = chain.profileOrLater();
+        } catch (MalformedAwsSettingsException e) {
+            source = CredentialSource.broken(e.diagnosis(), e);
+        }
     }
 
     private synchronized void release() {

@@ -15,6 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
@@ -51,7 +52,12 @@ public final class S3Connection implements AutoCloseable {
     private final Map<String, AdaptiveRateLimiter> limiters = new ConcurrentHashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    private S3Connection(S3Settings settings, PartBuffers buffers, S3Environment environment, LongSupplier nanoTime)
+    private S3Connection(
+            S3Settings settings,
+            PartBuffers buffers,
+            S3Environment environment,
+            AwsProfile profile,
+            LongSupplier nanoTime)
             throws StoreException {
         this.nanoTime = nanoTime;
         this.settings = settings;
@@ -59,7 +65,6 @@ public final class S3Connection implements AutoCloseable {
         this.readAhead = new ObjectStore.ReadAhead(
                 new Semaphore(settings.maxConnections() / 2), new ChunkPool(ChunkPool.CHUNK_BYTES, READ_AHEAD_BYTES));
         Proxies proxies = new Proxies(environment);
-        AwsProfile profile = AwsProfile.load();
         // The client and the timer have no thread or socket before the first request, so a failure here leaks nothing.
         this.http = new S3HttpClient(settings, proxies, CaBundle.load(settings, environment, profile));
         this.timer = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -68,7 +73,7 @@ public final class S3Connection implements AutoCloseable {
             return thread;
         });
         S3Endpoint endpoint = S3Endpoint.resolve(settings, environment, profile, http);
-        FailedHostInterceptor failedHost = new FailedHostInterceptor(settings, proxies, profile);
+        FailedHostInterceptor failedHost = new FailedHostInterceptor(settings, endpoint.url(), proxies, profile);
         StsRoles.Access sts = new StsRoles.Access(
                 http, endpoint.region(), configuration(profile, failedHost).build());
         this.credentials = new CredentialChain(environment, profile, sts).choose(settings);
@@ -88,8 +93,26 @@ public final class S3Connection implements AutoCloseable {
     public static S3Connection open(
             S3Settings settings, PartBuffers buffers, S3Environment environment, LongSupplier nanoTime)
             throws StoreException {
+        return open(settings, buffers, environment, nanoTime, property -> false);
+    }
+
+    /**
+     * Creates a client even if an AWS file that it does not need is malformed. Only a system property can keep the SDK from that file, so
+     * this is for a caller that owns its process.
+     *
+     * @param hide gets the name of a property. Empties it until this method has returned, and tells whether it has done so
+     */
+    public static S3Connection open(
+            S3Settings settings,
+            PartBuffers buffers,
+            S3Environment environment,
+            LongSupplier nanoTime,
+            Predicate<String> hide)
+            throws StoreException {
         try {
-            return new S3Connection(settings, buffers, environment, nanoTime);
+            AwsProfile profile = AwsProfile.load();
+            profile.hideMalformedFiles(hide);
+            return new S3Connection(settings, buffers, environment, profile, nanoTime);
         } catch (RuntimeException e) {
             throw new StoreException(
                     Kind.REFUSED,
@@ -103,6 +126,7 @@ public final class S3Connection implements AutoCloseable {
 
     private ClientOverrideConfiguration.Builder configuration(AwsProfile profile, FailedHostInterceptor failedHost) {
         return ClientOverrideConfiguration.builder()
+                .defaultProfileFile(profile.files())
                 .defaultProfileName(profile.name())
                 .scheduledExecutorService(timer)
                 .addExecutionInterceptor(failedHost)

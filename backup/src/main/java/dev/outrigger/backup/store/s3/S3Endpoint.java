@@ -31,17 +31,22 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
             return of(given, named, false);
         }
         S3Settings found = withEndpointOfSdk(given, environment, profile, http);
+        if (found.endpoint().isEmpty()) {
+            profile.requireReadable("the endpoint of the store", "set s3-endpoint");
+        }
         profile.mistake()
                 .ifPresent(mistake -> LOG.warn(
                         "Requests go to {}, although {}. Check AWS_PROFILE and the file config.",
                         found.endpoint().map(URI::getHost).orElse("Amazon S3"),
                         mistake));
-        boolean amazon = found.endpoint()
-                .map(url -> url.getHost().matches("(?i).*\\.amazonaws\\.com(\\.cn)?"))
-                .orElse(true);
+        boolean amazon = found.endpoint().map(S3Endpoint::isAmazon).orElse(true);
         Optional<Region> region = named.or(() -> profile.property("region").map(Region::of))
                 .or(() -> amazon ? regionOfMachine(profile) : Optional.empty());
         return of(found, region, amazon);
+    }
+
+    static boolean isAmazon(URI url) {
+        return String.valueOf(url.getHost()).matches("(?i).*\\.(amazonaws\\.com(\\.cn)?|api\\.aws)");
     }
 
     private static S3Endpoint of(S3Settings settings, Optional<Region> region, boolean crossRegion) {
@@ -80,7 +85,8 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
                 .httpClient(http)
                 .region(Region.US_EAST_1)
                 .credentialsProvider(AnonymousCredentialsProvider.create())
-                .overrideConfiguration(override -> override.defaultProfileName(profile.name()))
+                .overrideConfiguration(
+                        override -> override.defaultProfileFile(profile.files()).defaultProfileName(profile.name()))
                 .build()) {
             // Older SDK versions return an empty URL where newer ones fail.
             return client.serviceClientConfiguration()
@@ -96,7 +102,8 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
 
     /** Finds the endpoint without the SDK, which fails on a variable that has spaces around it or is empty. The AWS CLI skips an empty one. */
     private static URI firstNotBlank(S3Environment environment, AwsProfile profile) {
-        return URI.create(environment.endpoint().or(profile::endpoint).orElse(""));
+        return URI.create(
+                environment.endpoint().or(() -> profile.endpoint("s3")).orElse(""));
     }
 
     /** Tells whether the URL is malformed. Checks the message too, because the SDK has no exception type for a missing scheme. */
@@ -108,6 +115,7 @@ record S3Endpoint(Optional<URI> url, boolean pathStyle, Region region, boolean c
     private static Optional<Region> regionOfMachine(AwsProfile profile) {
         try {
             return Optional.of(DefaultAwsRegionProviderChain.builder()
+                    .profileFile(profile::files)
                     .profileName(profile.name())
                     .build()
                     .getRegion());

@@ -20,7 +20,7 @@ public record S3Environment(
     }
 
     /** Returns the region of the variables, else that of the profile. */
-    public Optional<String> regionOrThatOfProfile() throws MalformedAwsSettingsException {
+    public Optional<String> regionOrThatOfProfile() {
         return region().isPresent() ? region() : AwsProfile.load().property("region");
     }
 
@@ -30,8 +30,8 @@ public record S3Environment(
     }
 
     /** Returns the endpoint of the variables, else that of the profile. It may be malformed. */
-    public Optional<String> endpointOrThatOfProfile() throws MalformedAwsSettingsException {
-        return endpoint().isPresent() ? endpoint() : AwsProfile.load().endpoint();
+    public Optional<String> endpointOrThatOfProfile() {
+        return endpoint().isPresent() ? endpoint() : AwsProfile.load().endpoint("s3");
     }
 
     /** Returns the endpoint of the variables, which may be malformed. */

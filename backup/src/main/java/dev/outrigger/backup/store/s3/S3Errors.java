@@ -185,12 +185,13 @@ final class S3Errors {
         if (answer.isPresent() && e.isOfWebIdentity()) {
             return translate(answer.get(), S3Operation.ASSUME_ROLE, location);
         }
-        String request = FailedHostInterceptor.routeOf(e)
-                .map(route -> ": the request to " + route + " has failed")
-                .orElse("");
+        Optional<FailedHostInterceptor.Route> route = FailedHostInterceptor.routeOf(e);
+        String request =
+                route.map(to -> ": the request to " + to + " has failed").orElse("");
         // STS, the machine's credential source and the host's secrets may all become available again.
         Kind kind = answer.map(S3Errors::kind).orElse(Kind.WAIT);
-        Diagnosis diagnosis = e.diagnosisFor(location + request);
+        Diagnosis diagnosis = e.diagnosisFor(location + request)
+                .and(route.map(FailedHostInterceptor.Route::hint).orElse(""));
         if (e.isOfWebIdentity() || !request.isEmpty() || diagnosis.refersToLog()) {
             return new StoreException(kind, diagnosis, e);
         }

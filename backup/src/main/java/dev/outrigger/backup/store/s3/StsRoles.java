@@ -19,20 +19,17 @@ import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentia
  */
 final class StsRoles {
 
+    static final String USUAL_CAUSE = "the answer of STS is not understood";
+
     private StsRoles() {}
 
     /** How STS is reached: as the store is. */
-    record Access(SdkHttpClient http, Region region, ClientOverrideConfiguration configuration) {
-
-        Access in(Optional<String> otherRegion) {
-            return new Access(http, otherRegion.map(Region::of).orElse(region), configuration);
-        }
-    }
+    record Access(SdkHttpClient http, Region region, ClientOverrideConfiguration configuration) {}
 
     /** Assumes a role with the token in a file, such as that of a Kubernetes service account. */
     static CredentialSource withToken(
-            Access access, String role, Optional<String> session, Path token, CredentialAdvice advice) {
-        StsClient sts = client(access, AnonymousCredentialsProvider.create());
+            CredentialChain chain, String role, Optional<String> session, Path token, CredentialAdvice advice) {
+        StsClient sts = client(chain, Optional.empty(), AnonymousCredentialsProvider.create());
         StsWebIdentityTokenFileCredentialsProvider provider = StsWebIdentityTokenFileCredentialsProvider.builder()
                 .stsClient(sts)
                 .roleArn(role)
@@ -47,8 +44,8 @@ final class StsRoles {
 
     /** Assumes the role of a profile with the credentials of another source, and releases that one too. */
     static CredentialSource withKeys(
-            Access access, String role, AwsProfile profile, CredentialSource keys, CredentialAdvice advice) {
-        StsClient sts = client(access, keys::resolve);
+            CredentialChain chain, String role, AwsProfile profile, CredentialSource keys, CredentialAdvice advice) {
+        StsClient sts = client(chain, profile.property("region"), keys::resolve);
         // The default is that of the SDK, because a trust policy can depend on it.
         String session = profile.property("role_session_name").orElse("aws-sdk-java-" + System.currentTimeMillis());
         StsAssumeRoleCredentialsProvider provider = StsAssumeRoleCredentialsProvider.builder()
@@ -64,12 +61,16 @@ final class StsRoles {
         });
     }
 
-    private static StsClient client(Access access, AwsCredentialsProvider credentials) {
+    private static StsClient client(
+            CredentialChain chain, Optional<String> region, AwsCredentialsProvider credentials) {
+        Access access = chain.sts();
         return StsClient.builder()
                 .httpClient(access.http())
-                .region(access.region())
+                .region(region.map(Region::of).orElse(access.region()))
                 .credentialsProvider(credentials)
-                .overrideConfiguration(access.configuration())
+                .overrideConfiguration(access.configuration().toBuilder()
+                        .defaultProfileFile(chain.profile().files())
+                        .build())
                 .build();
     }
 }

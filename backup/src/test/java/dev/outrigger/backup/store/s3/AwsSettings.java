@@ -20,6 +20,9 @@ final class AwsSettings implements AutoCloseable {
 
     final Map<String, String> properties = new HashMap<>();
 
+    /** Whether clients are created as the tool does it, and not as a node does. */
+    boolean ownsProcess;
+
     private final Map<String, String> variables = new HashMap<>();
     private final List<S3Connection> connections = new ArrayList<>();
     private final Path home;
@@ -40,6 +43,11 @@ final class AwsSettings implements AutoCloseable {
         SystemSettingUtilsTestBackdoor.addEnvironmentVariableOverride(variable, value.toString());
     }
 
+    void unset(String variable) {
+        variables.remove(variable);
+        SystemSettingUtilsTestBackdoor.addEnvironmentVariableOverride(variable, null);
+    }
+
     /** Writes the default profile, which other sections may follow. A semicolon ends a line. */
     void profile(String lines) throws IOException {
         Files.writeString(home.resolve("config"), "[default]\n" + lines.replace("; ", "\n"));
@@ -58,12 +66,33 @@ final class AwsSettings implements AutoCloseable {
         System.setProperty(METADATA_DISABLED, "false");
     }
 
+    S3Environment environment() {
+        return new S3Environment(properties::get, variables::get);
+    }
+
     ObjectStore open() throws IOException {
-        S3Connection connection = S3Connection.open(
-                S3Settings.builder().attempts(2).build(),
-                new PartBuffers(home, 1),
-                new S3Environment(properties::get, variables::get),
-                System::nanoTime);
+        return open(S3Settings.builder());
+    }
+
+    ObjectStore open(S3Settings.Builder settings) throws IOException {
+        List<String> hidden = new ArrayList<>();
+        S3Connection connection;
+        try {
+            connection = S3Connection.open(
+                    settings.attempts(2).build(),
+                    new PartBuffers(home, 1),
+                    environment(),
+                    System::nanoTime,
+                    property -> {
+                        if (ownsProcess) {
+                            hidden.add(property);
+                            System.setProperty(property, "");
+                        }
+                        return ownsProcess;
+                    });
+        } finally {
+            hidden.forEach(System::clearProperty);
+        }
         connections.add(connection);
         return new S3Store(connection, new S3Location(FakeS3.BUCKET, "kv"));
     }

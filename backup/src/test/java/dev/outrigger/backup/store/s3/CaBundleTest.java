@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -123,7 +124,7 @@ class CaBundleTest {
         X509TrustManager trust = (X509TrustManager) CaBundle.load(
                         S3Settings.builder().build(),
                         new S3Environment(name -> null, Map.of("AWS_CA_BUNDLE", bundle.toString())::get),
-                        new AwsProfile(ProfileFile.aggregator().build(), "default"))
+                        new AwsProfile(ProfileFile.aggregator().build(), "default", List.of()))
                 .orElseThrow()
                 .trustManagers()[0];
 

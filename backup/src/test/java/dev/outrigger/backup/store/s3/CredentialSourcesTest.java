@@ -172,13 +172,17 @@ class CredentialSourcesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            aws_access_key_id = known                       | The access key of the AWS profile 'default' has failed: it is incomplete
+            aws_access_key_id = known                       | the AWS profile 'default' has failed: it is incomplete
+            aws_secret_access_key = s                       | the AWS profile 'default' has failed: it is incomplete
             credential_process = exit 1                     | The credential_process of the AWS profile 'default' has failed: it has ended with an error
-            sso_session = company                           | Add software.amazon.awssdk:sso and ssooidc
+            sso_session = c; sso_account_id = 1; sso_role_name = r | Add software.amazon.awssdk:sso and ssooidc
             login_session = me                              | Add software.amazon.awssdk:signin
-            role_arn = r                                    | has no source: it needs role_arn with source_profile
-            role_arn = r; source_profile = typo             | the AWS profile 'typo' does not exist or has no credentials
-            role_arn = r; credential_source = Typo          | credential_source must be
+            role_arn = r                                    | role_arn with source_profile
+            role_arn = r; source_profile = typo             | the AWS profile 'typo' (the source of 'default') has failed: it does not exist
+            role_arn = r; source_profile = default          | has no source that may assume it
+            role_arn = r; source_profile = b; [profile b]; role_arn = r; source_profile = default | has no source that may assume it
+            role_arn = r; source_profile = b; credential_source = Environment | Set either a source_profile
+            role_arn = r; credential_source = Typo          | credential_source to Environment
             role_arn = r; credential_source = EcsContainer  | The container has no endpoint
             role_arn = r; credential_source = Environment   | No access key is set
             role_arn = r; web_identity_token_file = /none/t | The web identity of the AWS profile 'default' has failed: its token file cannot be read
@@ -262,7 +266,7 @@ class CredentialSourcesTest {
         assertThatThrownBy(() -> store.list("", "", 1)).hasMessageContaining("AWS_PROFILE");
 
         Files.writeString(file, "[" + profile);
-        assertThatThrownBy(() -> store.list("", "", 1)).hasMessageContaining("cannot be read");
+        assertThatThrownBy(() -> store.list("", "", 1)).hasMessageContaining("line 1 of the AWS file");
 
         Files.writeString(file, "[" + profile + "]\naws_access_key_id = known\naws_secret_access_key = s");
         assertThat(store.list("", "", 1)).isEmpty();
@@ -334,6 +338,8 @@ class CredentialSourcesTest {
     @ValueSource(
             strings = {
                 "source_profile = b; [profile b]; aws_access_key_id = known; aws_secret_access_key = s",
+                "source_profile = default; aws_access_key_id = known; aws_secret_access_key = s",
+                "source_profile = b; [profile b]; role_arn = unused; source_profile = b; aws_access_key_id = known; aws_secret_access_key = s",
                 "credential_source = EcsContainer",
                 "credential_source = Ec2InstanceMetadata"
             })

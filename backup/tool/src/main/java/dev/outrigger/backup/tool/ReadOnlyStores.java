@@ -14,7 +14,9 @@ import dev.outrigger.backup.store.s3.S3Store;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -40,10 +42,25 @@ final class ReadOnlyStores implements AutoCloseable {
             return new ReadOnlyStore(new DirectoryStore(directory, AllowedLocations.of(List.of(directory))));
         }
         if (connection == null) {
-            // Only an upload would use the buffers and their directory.
-            connection = S3Connection.open(settings(), new PartBuffers(Path.of("unused"), 1), environment, nanoTime);
+            connection = connect();
         }
         return new ReadOnlyStore(new S3Store(connection, (S3Location) location));
+    }
+
+    private S3Connection connect() throws IOException {
+        Map<String, Optional<String>> hidden = new HashMap<>();
+        try {
+            // Only an upload would use the buffers and their directory.
+            return S3Connection.open(
+                    settings(), new PartBuffers(Path.of("unused"), 1), environment, nanoTime, property -> {
+                        hidden.put(property, Optional.ofNullable(System.setProperty(property, "")));
+                        return true;
+                    });
+        } finally {
+            // Otherwise another try would miss that a file is malformed.
+            hidden.forEach((property, before) -> before.ifPresentOrElse(
+                    value -> System.setProperty(property, value), () -> System.clearProperty(property)));
+        }
     }
 
     /** Searches for backups below a location. There is no time limit, since the operator can stop the tool. */
@@ -51,7 +68,7 @@ final class ReadOnlyStores implements AutoCloseable {
         return SublocationsWithBackups.search(this::open, location, () -> true);
     }
 
-    private S3Settings settings() throws IOException {
+    private S3Settings settings() {
         // Unlike a node, the tool uses the profile's region even with an explicit endpoint, as the AWS CLI does.
         Optional<String> named = address.region().isPresent() ? address.region() : environment.regionOrThatOfProfile();
         try {

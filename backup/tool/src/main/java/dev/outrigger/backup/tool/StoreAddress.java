@@ -4,7 +4,6 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.s3.S3Environment;
 import dev.outrigger.settings.Setting;
-import java.io.IOException;
 import java.util.Optional;
 
 /** The endpoint and the region of an S3 store. What is empty is left to the AWS settings. */
@@ -13,7 +12,7 @@ record StoreAddress(Optional<String> endpoint, Optional<String> region) {
     private static final String DEFAULT_REGION = "us-east-1";
 
     /** Takes what the options have left open from the variables of a node. */
-    StoreAddress completedBy(NodeEnvironment variables, S3Environment aws, Location location) throws IOException {
+    StoreAddress completedBy(NodeEnvironment variables, S3Environment aws, Location location) {
         if (variables.policy().isBinding()) {
             return asOnNode(variables, aws);
         }
@@ -30,7 +29,7 @@ record StoreAddress(Optional<String> endpoint, Optional<String> region) {
                                 .map(any -> aws.region().orElse(DEFAULT_REGION))));
     }
 
-    private StoreAddress afterAwsSettings(NodeEnvironment variables, S3Environment aws) throws IOException {
+    private StoreAddress afterAwsSettings(NodeEnvironment variables, S3Environment aws) {
         Optional<String> ofAws = aws.endpointOrThatOfProfile();
         Optional<String> chosen = endpoint.isPresent() || ofAws.isPresent() ? endpoint : variables.s3Endpoint();
         // Another store may refuse the region of the node's store.

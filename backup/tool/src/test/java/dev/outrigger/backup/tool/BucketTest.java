@@ -8,11 +8,13 @@ import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,6 +129,22 @@ class BucketTest extends ToolTestBase {
 
         assertThat(home.resolve("out/users/0/a.txt")).hasContent("users 0");
         assertThat(bucket.authorizations).isNotEmpty().allMatch(header -> header.contains("/eu-west-3/"));
+    }
+
+    @Test
+    void aMalformedAwsFileDoesNotStopACommandThatNeedsNothingFromIt() throws Exception {
+        Path config = Files.writeString(home.resolve("config"), "[default]\nregion: eu-west-3\n");
+        Properties before = (Properties) System.getProperties().clone();
+        System.setProperty("aws.configFile", config.toString());
+        try {
+            s3("show" + AT + "b1").succeeded();
+
+            System.clearProperty("aws.accessKeyId");
+            System.clearProperty("aws.secretAccessKey");
+            s3("show" + AT + "b1").failed(ExitCode.USAGE, "line 2 of the AWS file in aws.configFile");
+        } finally {
+            System.setProperties(before);
+        }
     }
 
     @Test
