@@ -184,7 +184,8 @@ final class SnapshotCluster implements AutoCloseable {
     String cancelFailingRestore(String id) {
         String job = TestNode.jobIdOf(
                 send("n2", Method.POST, "/restore", TestNode.backupRequest(id, "\"restore_mode\":\"overwrite\"")));
-        Awaitility.await().until(() -> sidecar("n2").statusLines.get("restore").get().contains("(IOException)"));
+        Awaitility.await()
+                .until(() -> sidecar("n2").statusLines.get("restore").get().contains("(IOException)"));
         send("n2", Method.POST, "/jobs/" + job + "/cancel", "");
         return Awaitility.await()
                 .until(
@@ -192,13 +193,16 @@ final class SnapshotCluster implements AutoCloseable {
                             if (data.isEmpty()) { // The job waits in vain for the members to give up.
                                 memory.clock().advance(Duration.ofSeconds(1));
                             }
-                            return TestNode.json(send("n2", Method.GET, "/jobs/" + job, "")).string("state");
+                            return TestNode.json(send("n2", Method.GET, "/jobs/" + job, ""))
+                                    .string("state");
                         },
                         state -> state.equals("canceled") || state.equals("failed"));
     }
 
     long readyMembers() {
-        return NAMES.stream().filter(name -> sidecar(name).gates.getFirst().isOpen()).count();
+        return NAMES.stream()
+                .filter(name -> sidecar(name).gates.getFirst().isOpen())
+                .count();
     }
 
     void stop(String name) throws Exception {

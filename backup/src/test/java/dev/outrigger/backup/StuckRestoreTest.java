@@ -217,7 +217,13 @@ class StuckRestoreTest {
 
         cluster.node("n1").await(jobIdOf(restore.request("n1")), "completed");
 
-        await().untilAsserted(() -> assertThat(cluster.node("n3").sidecar.checks.get("backup-upkeep").check().message().orElse(""))
+        await().untilAsserted(() -> assertThat(cluster.node("n3")
+                        .sidecar
+                        .checks
+                        .get("backup-upkeep")
+                        .check()
+                        .message()
+                        .orElse(""))
                 .contains("Cannot remove the files that restore"));
         assertThat(cluster.node("n1").post("/backup", backupRequest("b2"))).startsWith("200 ");
         cluster.node("n2").await(jobIdOf(restore.request("n2")), "completed");

@@ -1,8 +1,6 @@
 package dev.outrigger.backup.store.s3;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -36,17 +34,6 @@ public final class PartBuffers {
     public PartBuffers(Path directory, int maxParts) {
         this.directory = directory;
         this.maxParts = maxParts;
-    }
-
-    /** Removes the temporary files that an earlier process has left. */
-    public void removeLeftovers() throws IOException {
-        if (Files.isDirectory(directory)) {
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + SpooledPart.SUFFIX)) {
-                for (Path file : files) {
-                    Files.deleteIfExists(file);
-                }
-            }
-        }
     }
 
     /**

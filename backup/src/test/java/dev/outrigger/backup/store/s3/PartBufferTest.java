@@ -91,15 +91,6 @@ class PartBufferTest {
     }
 
     @Test
-    void filesOfAnEarlierProcessAreRemoved() throws Exception {
-        buffers.removeLeftovers();
-        Path parts = Files.createDirectory(directory.resolve("parts"));
-        Files.writeString(parts.resolve("1" + SpooledPart.SUFFIX), "left");
-        buffers.removeLeftovers();
-        assertThat(parts).isEmptyDirectory();
-    }
-
-    @Test
     void aDirectoryThatCannotBeWrittenIsNamed() throws Exception {
         Files.writeString(directory.resolve("parts"), "a file");
         assertThatThrownBy(() -> buffers.allocate(Long.MAX_VALUE / 2))

@@ -60,14 +60,20 @@ class RestorePlansTest {
     @Test
     void aPlanSupersedesItsPredecessorsBeforeItIsRemoved() throws IOException {
         TableName table = new TableName("old-orders");
-        RestorePlan live = plan.with(table, staging -> staging.withStaged(N1, Set.of(0, 1)).withState(TableState.LIVE));
+        RestorePlan live =
+                plan.with(table, staging -> staging.withStaged(N1, Set.of(0, 1)).withState(TableState.LIVE));
         plans.create(live.activated(Set.of()).canceled("canceled"));
         String successor = new String(
-                live.with(table, pending -> pending.withSwapped(N1)).activated(Set.of(RESTORE)).encode(), UTF_8);
+                live.with(table, pending -> pending.withSwapped(N1))
+                        .activated(Set.of(RESTORE))
+                        .encode(),
+                UTF_8);
 
-        plans.end(RestorePlan.decode(successor.replaceFirst(RESTORE.value(), "later").getBytes(UTF_8)));
+        plans.end(RestorePlan.decode(
+                successor.replaceFirst(RESTORE.value(), "later").getBytes(UTF_8)));
 
-        assertThat(plans.read(RESTORE).orElseThrow().table(table).orElseThrow().state()).isEqualTo(TableState.SUPERSEDED);
+        assertThat(plans.read(RESTORE).orElseThrow().table(table).orElseThrow().state())
+                .isEqualTo(TableState.SUPERSEDED);
     }
 
     @Test

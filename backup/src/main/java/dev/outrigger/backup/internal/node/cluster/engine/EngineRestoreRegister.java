@@ -9,13 +9,13 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * What the members tell each other in the plan store about the restores of their engine. Each value has one writer, so a member that is late with an
@@ -112,6 +112,9 @@ final class EngineRestoreRegister {
         JsonObject members = json.object("published");
         Map<String, String> published = new TreeMap<>();
         members.names().forEach(member -> published.put(member, members.string(member)));
-        return new State(published, json.optionalString("restored"), Set.copyOf(json.optionalStrings("dropping").orElse(List.of())));
+        return new State(
+                published,
+                json.optionalString("restored"),
+                Set.copyOf(json.optionalStrings("dropping").orElse(List.of())));
     }
 }

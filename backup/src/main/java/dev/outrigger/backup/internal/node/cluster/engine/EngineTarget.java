@@ -2,6 +2,8 @@ package dev.outrigger.backup.internal.node.cluster.engine;
 
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.operation.create.SnapshotAttempts;
+import dev.outrigger.backup.internal.operation.restore.RestorePlan;
+import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget;
@@ -34,6 +36,7 @@ public final class EngineTarget implements RestoreTarget {
     private final MemberParts members;
     private final PartDirectory directory;
     private final EngineRestoreRegister register;
+    private final RestorePlans plans;
     private final Duration pollInterval;
 
     public EngineTarget(
@@ -46,6 +49,7 @@ public final class EngineTarget implements RestoreTarget {
         this.members = members;
         this.directory = directory;
         this.register = new EngineRestoreRegister(plans);
+        this.plans = new RestorePlans(plans);
         this.pollInterval = pollInterval;
     }
 
@@ -86,14 +90,14 @@ public final class EngineTarget implements RestoreTarget {
         directory.publish(staged, name);
         register.recordPublished(members.self(), restore);
         if (members.ownShard() > 0) {
-            if (!await(state -> state.isRestored(restore))) {
+            if (!await(restore, state -> state.isRestored(restore))) {
                 throw new TableException("The engine has not restored its snapshot yet. Member "
                         + members.owners().getFirst().value()
                         + " does that for the whole cluster. Wait for it, or look for an error in its log.");
             }
             return;
         }
-        if (!await(state -> awaited(state, restore).isEmpty())) {
+        if (!await(restore, state -> awaited(state, restore).isEmpty())) {
             throw new TableException(
                     "The engine needs the parts of all members, and lacks those of " + awaited(register.read(), restore)
                             + ". Check that these members are running, and look for errors in their logs.");
@@ -122,10 +126,15 @@ public final class EngineTarget implements RestoreTarget {
                 .toList();
     }
 
-    private boolean await(Predicate<EngineRestoreRegister.State> condition) throws IOException, InterruptedException {
+    /** Does not wait for a canceled restore, because a member can give up only while no commit runs. */
+    private boolean await(RestoreId restore, Predicate<EngineRestoreRegister.State> condition)
+            throws IOException, InterruptedException {
         for (int i = 0; i < MAX_POLLS; i++) {
             if (condition.test(register.read())) {
                 return true;
+            }
+            if (plans.read(restore).filter(RestorePlan::isCanceled).isPresent()) {
+                return false;
             }
             Thread.sleep(pollInterval);
         }

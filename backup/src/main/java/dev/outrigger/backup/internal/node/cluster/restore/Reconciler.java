@@ -251,7 +251,9 @@ public final class Reconciler {
                 }
                 case WITHDRAWN, SUPERSEDED -> {
                     // A swap has removed the files already, and those of a retired plan are orphans.
-                    if (!table.progress(placement.self()).swapped() && !plan.isRetired() && !workers.hasFinished(key, Kind.ABORT)) {
+                    if (!table.progress(placement.self()).swapped()
+                            && !plan.isRetired()
+                            && !workers.hasFinished(key, Kind.ABORT)) {
                         workers.start(key, Kind.ABORT, control -> memberRestore.discard(key));
                     }
                 }

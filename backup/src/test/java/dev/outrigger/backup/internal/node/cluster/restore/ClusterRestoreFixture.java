@@ -9,6 +9,7 @@ import dev.outrigger.backup.StepListener;
 import dev.outrigger.backup.TestTables;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
 import dev.outrigger.backup.internal.operation.restore.MissingTables;
 import dev.outrigger.backup.internal.operation.restore.RestoreFixture;
@@ -40,7 +41,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import dev.outrigger.backup.internal.disk.Leftovers;
 
 /**
  * Three members of a cluster in one thread. They reconcile in turn, and do their work at once. Each is a process with its own directory,

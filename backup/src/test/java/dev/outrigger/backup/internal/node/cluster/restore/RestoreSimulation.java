@@ -251,7 +251,8 @@ final class RestoreSimulation {
                     violations.add(key + " is completed, but no member has restored it");
                 }
                 for (SimulatedMember member : members) {
-                    if (table.lateSwaps().contains(member.self()) && member.engine.behaviors.get(plan.restore()) != Behavior.SWITCHES_LATE) {
+                    if (table.lateSwaps().contains(member.self())
+                            && member.engine.behaviors.get(plan.restore()) != Behavior.SWITCHES_LATE) {
                         violations.add(key + " was withdrawn although " + member.self() + " had switched");
                     }
                 }
@@ -314,9 +315,12 @@ final class RestoreSimulation {
                     .as("ready after a cancel, since no member has switched")
                     .isTrue();
         }
-        if (members.stream().flatMap(member -> member.engine.behaviors.values().stream())
+        if (members.stream()
+                .flatMap(member -> member.engine.behaviors.values().stream())
                 .noneMatch(Set.of(Behavior.FAILS_FOR_EVER, Behavior.SWITCHES_LATE)::contains)) {
-            assertThat(areAllReady()).as("ready after a cancel, since all members can switch").isTrue();
+            assertThat(areAllReady())
+                    .as("ready after a cancel, since all members can switch")
+                    .isTrue();
         }
         if (!areAllReady()) {
             assertThat(MembersBehindText.of(allPlans(), any(), restore -> false).orElse(""))

@@ -40,7 +40,8 @@ class RestoreWorkersTest {
     void aSuccessorNeitherStagesNorSwapsWhileTheCommitOfItsPredecessorRuns() {
         List<Runnable> started = new ArrayList<>();
         ManualClock clock = new ManualClock();
-        RestoreWorkers workers = new RestoreWorkers(started::add, started::add, clock, clock, bytes -> {}, JobControl::retries);
+        RestoreWorkers workers =
+                new RestoreWorkers(started::add, started::add, clock, clock, bytes -> {}, JobControl::retries);
         Staging successor = new Staging(new RestoreId("r2"), new TableName("orders"));
         workers.start(new Staging(new RestoreId("r1"), successor.table()), Kind.SWAP, control -> {});
 
