@@ -43,7 +43,11 @@ public final class PartialRestoreStatus {
 
     private record Known(List<TaskId> jobs, Optional<Notice> notice) {}
 
-    /** @param membersBehind describes the members that are stuck in a restore, if there are any */
+    /**
+     * Creates the status of a node.
+     *
+     * @param membersBehind describes the members that are stuck in a restore, if there are any
+     */
     public PartialRestoreStatus(TaskQueue queue, InstantSource clock, Supplier<Optional<String>> membersBehind) {
         this.membersBehind = membersBehind;
         this.queue = queue;

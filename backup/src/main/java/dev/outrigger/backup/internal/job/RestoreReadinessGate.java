@@ -56,7 +56,11 @@ public final class RestoreReadinessGate {
         replaceAll(tables, false);
     }
 
-    /** @param areMembersBehind whether members of the cluster fail or are slow to switch to a restored table */
+    /**
+     * Replaces the missing tables of all restores of a cluster.
+     *
+     * @param areMembersBehind whether members fail or are slow to switch to a restored table
+     */
     public synchronized void replaceAll(Map<RestoreId, MissingTables> tables, boolean areMembersBehind) {
         problem = areMembersBehind ? BuiltInProblem.MEMBERS_BEHIND : BuiltInProblem.RESTORING;
         missingTables.clear();
