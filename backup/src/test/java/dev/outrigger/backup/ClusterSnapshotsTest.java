@@ -1,9 +1,11 @@
 package dev.outrigger.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.http.Method;
 import dev.outrigger.testing.AgeKey;
 import dev.outrigger.testing.TestFiles;
@@ -11,6 +13,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -126,10 +130,30 @@ class ClusterSnapshotsTest {
         assertThat(cluster.cancelFailingRestore("monday")).isEqualTo("failed");
 
         assertThat(cluster.readyMembers()).isZero();
+        assertThat(cluster.sidecar("n3").statusLines.get("restore").get())
+                .contains("held up by n1", "old data may be gone");
         cluster.failingRestores.set(0);
         cluster.restore("monday");
         Awaitility.await().until(() -> cluster.readyMembers() == 3);
         assertThat(cluster.data).isEqualTo("monday");
+    }
+
+    @Test
+    void whileTheEngineRestoresNoMemberCanClaimToHaveItsOldData() throws Exception {
+        start();
+        cluster.backUp("monday");
+        List<String> registers = new CopyOnWriteArrayList<>();
+        cluster.duringRestore = () -> registers.add(new String(
+                cluster.memory
+                        .plans()
+                        .read(new RestoreId("clock-engine-restore"))
+                        .orElseThrow()
+                        .content(),
+                UTF_8));
+
+        cluster.restore("monday");
+
+        assertThat(registers).singleElement().asString().contains("\"changing\":[\"");
     }
 
     @Test

@@ -38,6 +38,7 @@ final class SnapshotCluster implements AutoCloseable {
     volatile boolean rebalances;
     volatile boolean refuses;
     volatile boolean mustDrop;
+    volatile StepListener.IoAction duringRestore = () -> {};
 
     /** The member that misses the next snapshot. */
     volatile String absent = "";
@@ -99,6 +100,7 @@ final class SnapshotCluster implements AutoCloseable {
 
         @Override
         public void restoreSnapshot(String name) throws IOException {
+            duringRestore.run();
             if (failingRestores.getAndDecrement() > 0) {
                 throw new IOException("the cluster is inactive");
             }

@@ -3,11 +3,13 @@ package dev.outrigger.backup;
 import static dev.outrigger.backup.TestCluster.LOWER;
 import static dev.outrigger.backup.TestNode.backupRequest;
 import static dev.outrigger.backup.TestNode.jobIdOf;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
+import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.TestFiles;
@@ -121,7 +123,7 @@ class StuckRestoreTest {
 
         JsonObject ended = restore.awaitEnd(job);
         assertThat(ended.string("state")).isEqualTo("failed");
-        assertThat(ended.string("last_error")).contains("No table was restored", "n3", "remove it from the cluster");
+        assertThat(ended.string("last_error")).contains("members may still switch", "n3", "remove it from the cluster");
         assertThat(cluster.node("n1").isReady()).isFalse();
         restore.repairAll();
         cluster.node("n3").start();
@@ -174,6 +176,45 @@ class StuckRestoreTest {
         // It takes the files of the next restore, but still not those of the first.
         cluster.node("n3").tables.setValidator(staged -> restore.repairAll());
         restore.restoreAgain();
+    }
+
+    @Test
+    void aPlanThatAnEarlierReleaseHasLeftStuckIsCanceledAndStaysReadableForIt() throws IOException {
+        restore.backUpAndBreak("n3");
+        String job = restore.begin();
+        restore.cancel(job);
+        restore.awaitEnd(job);
+        PlanStore.StoredPlan stored = cluster.plans.read(plan().restore()).orElseThrow();
+        String canceled = new String(stored.content(), UTF_8);
+        assertThat(canceled).contains(",\"phase\":\"canceled\"", "\"format_version\":2");
+
+        byte[] earlier = canceled.replace(",\"phase\":\"canceled\"", "").getBytes(UTF_8);
+        assertThat(cluster.plans.write(stored.restore(), stored.version(), earlier))
+                .isPresent();
+
+        await().until(() -> plan().isCanceled());
+    }
+
+    @Test
+    void aPlanStoreThatThrowsUncheckedExceptionsOnlyDelaysTheJob() throws IOException {
+        restore.backUpAndBreak("n3");
+        String job = restore.begin();
+        cluster.plans.setListener(new StepListener() {
+            @Override
+            public void before(String step) {
+                throw new IllegalStateException("canary");
+            }
+        });
+
+        restore.advanceUntil(() -> cluster.node("n1")
+                .job(job)
+                .optionalString("last_error")
+                .orElse("")
+                .contains("(PlanStore) does not answer"));
+
+        cluster.plans.setListener(StepListener.NONE);
+        restore.repairAll();
+        assertThat(restore.awaitEnd(job).string("state")).isEqualTo("completed");
     }
 
     @Test

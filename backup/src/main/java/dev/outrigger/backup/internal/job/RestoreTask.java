@@ -41,6 +41,9 @@ public abstract class RestoreTask extends JobAttempt {
     /** The record of a job has a size limit. */
     private static final int MAX_WARNINGS = 20;
 
+    private static final String NONE_RESTORED = "No table was restored";
+    private static final String UNDECIDED = "No table is restored so far, but members may still switch";
+
     protected final RestoreId restore;
     protected final RestorePlans plans;
     private final Set<String> warnings;
@@ -143,14 +146,14 @@ public abstract class RestoreTask extends JobAttempt {
         control.save(SavedAttemptData.ended(result.encode()));
         recorded = Optional.of(result);
         release(plan, tables);
-        return finish(result);
+        return finish(result, plan.tables().stream().anyMatch(PlannedTable::mayBeInPlace) ? UNDECIDED : NONE_RESTORED);
     }
 
-    private TaskResult finish(RestoreResult result) throws TaskFailure {
+    private TaskResult finish(RestoreResult result, String failure) throws TaskFailure {
         services.metrics()
                 .restore()
                 .recordEnd(result.tables().outcome(), control.task().createdAt());
-        return completeOrFail(result);
+        return completeOrFail(result, failure);
     }
 
     /** A live table with an error is not in place on all members, so the restore is partial. */
@@ -236,19 +239,21 @@ public abstract class RestoreTask extends JobAttempt {
      */
     protected final TaskResult savedResult() throws TaskFailure {
         if (recorded.isPresent()) {
-            return finish(recorded.get());
+            return finish(recorded.get(), NONE_RESTORED);
         }
         return completeOrFail(
                 RestoreResult.read(SavedAttemptData.of(control.task()).result())
                         .orElseThrow(() -> TaskFailure.terminal(
                                 "The record of this restore's progress is gone or unreadable, so the job cannot continue."
-                                        + " Check the tables, and request the restore again.")));
+                                        + " Check the tables, and request the restore again.")),
+                NONE_RESTORED);
     }
 
-    private static TaskResult completeOrFail(RestoreResult result) throws TaskFailure {
+    /** @param failure the first sentence of the error, if no table is restored */
+    private static TaskResult completeOrFail(RestoreResult result, String failure) throws TaskFailure {
         if (result.tables().outcome() == JobOutcome.FAILED) {
             throw TaskFailure.terminal(
-                    withTableError("No table was restored", result.firstError().orElse("")));
+                    withTableError(failure, result.firstError().orElse("")));
         }
         return new TaskResult(Optional.of(new String(result.encode(), UTF_8)));
     }

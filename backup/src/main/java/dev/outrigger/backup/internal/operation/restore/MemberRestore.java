@@ -366,7 +366,10 @@ public final class MemberRestore {
                         stage(current, table.get(), table.get().shards(), control);
                         current = plans.read(key.restore()).orElseThrow();
                     }
-                    commitOrRepeat(current, current.table(key.table()).orElseThrow());
+                    PlannedTable checked = current.table(key.table()).orElseThrow();
+                    if (checked.state() == TableState.STAGED) { // The host may have refused the new download.
+                        commitOrRepeat(current, checked);
+                    }
                 });
             }
             recordLive(key);

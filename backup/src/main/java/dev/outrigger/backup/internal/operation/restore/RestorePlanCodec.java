@@ -25,7 +25,10 @@ final class RestorePlanCodec {
     /** The version of a plan with obstacles. One without them has version 1, which is not written. */
     private static final int WITH_OBSTACLES = 2;
 
-    /** The version of a plan that is canceled with a live table, or that supersedes such a plan. */
+    /**
+     * The version of a plan with predecessors, or with a table that is withdrawn or superseded. A plan that is only canceled keeps its version,
+     * because a member that cannot read it would take traffic with its old table.
+     */
     private static final int WITH_WAY_OUT = 3;
 
     private RestorePlanCodec() {}
@@ -46,9 +49,11 @@ final class RestorePlanCodec {
             if (plan.heartbeats() > 0) {
                 json.field("heartbeats", plan.heartbeats());
             }
-            if (plan.isCanceled() || !plan.predecessors().isEmpty()) {
+            if (plan.isCanceled()) {
+                json.field("phase", plan.phase().name().toLowerCase(Locale.ROOT));
+            }
+            if (!plan.predecessors().isEmpty() || plan.tables().stream().anyMatch(RestorePlanCodec::hasLeftLive)) {
                 json.field("format_version", WITH_WAY_OUT)
-                        .field("phase", plan.phase().name().toLowerCase(Locale.ROOT))
                         .strings(
                                 "predecessors",
                                 plan.predecessors().stream()
@@ -67,6 +72,10 @@ final class RestorePlanCodec {
                                 .field("reason", obstacle.getValue()));
             }
         });
+    }
+
+    private static boolean hasLeftLive(PlannedTable table) {
+        return table.state() == TableState.WITHDRAWN || table.state() == TableState.SUPERSEDED;
     }
 
     private static void write(JsonWriter json, PlannedTable table) {

@@ -26,8 +26,8 @@ public final class SwitchAdvice {
             return "To give all members the same data, " + OVERWRITE;
         }
         if (plan.mayWithdraw(table)) {
-            return "The restore is canceled. The members serve their old table again when each has confirmed that it has not switched. "
-                    + IF_DOWN + " If its application cannot tell, " + OVERWRITE;
+            return "The restore is canceled, but not every member has confirmed that it has its old table. If one of those"
+                    + " switches after all, the others follow. " + IF_DOWN + " If it stays behind, " + OVERWRITE;
         }
         return IF_DOWN + " If it cannot switch, " + (plan.isCanceled() ? OVERWRITE : cancel(plan.coordinator(), table));
     }
@@ -35,7 +35,8 @@ public final class SwitchAdvice {
     private static String cancel(NodeAddress coordinator, PlannedTable table) {
         return "cancel the restore's job on member " + coordinator.value()
                 + (table.isSwappedAnywhere()
-                        ? ", and then " + OVERWRITE
-                        : ". If no member has switched, all then serve their old table again.");
+                        ? ", and then "
+                        : ". If all members still have their old table, they then serve it again. Otherwise ")
+                + OVERWRITE;
     }
 }

@@ -102,7 +102,7 @@ public final class UnreadablePlanTracker implements PlanStore, AutoCloseable {
     private <T> T call(IoCall<T> call) throws IOException {
         try {
             return call.run();
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) { // The clients of most engines throw unchecked exceptions.
             boolean isInterrupt =
                     e instanceof ClosedByInterruptException || e.getClass() == InterruptedIOException.class;
             if (isInterrupt || e instanceof StoreException || store instanceof FilePlanStore) {
@@ -111,7 +111,7 @@ public final class UnreadablePlanTracker implements PlanStore, AutoCloseable {
             throw ExplainedException.expected(
                     "The cluster's shared state (PlanStore) does not answer. Check that a majority of the members is"
                             + " running and can reach each other. The log has the error.",
-                    e);
+                    e instanceof IOException failure ? failure : new IOException(e));
         }
     }
 

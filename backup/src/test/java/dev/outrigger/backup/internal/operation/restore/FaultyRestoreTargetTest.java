@@ -65,6 +65,25 @@ class FaultyRestoreTargetTest {
         fixture.assertSettled("refused");
     }
 
+    @Test
+    void aTableThatIsRefusedWhenItsLostShardsAreDownloadedAgainIsNotCommitted() throws Exception {
+        FaultInjector counting = FaultInjector.none();
+        new RestoreFixture(sharedStore, directory.resolve("counted")).run(counting);
+        int beforeCommit = counting.startedSteps().indexOf("commit");
+        assertThatThrownBy(() -> fixture.run(FaultInjector.crashAfter(beforeCommit)))
+                .isInstanceOf(FaultInjector.SimulatedCrash.class);
+        fixture.clearFaults();
+        assertThat(fixture.plannedTable(RestoreFixture.ORDERS).state()).isEqualTo(TableState.STAGED);
+        fixture.tables.abort(RestoreFixture.RESTORE, RestoreFixture.ORDERS);
+        fixture.tables.setValidator(staged -> {
+            throw new IllegalArgumentException("refused");
+        });
+
+        assertThat(fixture.run(FaultInjector.none()).getFirst().status()).isEqualTo("failed");
+
+        assertThat(fixture.contents(RestoreFixture.ORDERS)).isEqualTo(fixture.before.get(RestoreFixture.ORDERS));
+    }
+
     /** Forwards all calls to another target. Tests override methods. */
     private class ForwardingTarget implements RestoreTarget {
 

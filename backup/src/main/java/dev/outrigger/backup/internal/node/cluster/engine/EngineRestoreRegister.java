@@ -37,16 +37,16 @@ final class EngineRestoreRegister {
      *
      * @param published for each member, the last restore whose part it has given to the engine
      * @param restored the last restore that the engine has completed
-     * @param dropping the restores that may have removed the data since then
+     * @param changing the restores that may have removed or replaced the data since then
      */
-    record State(Map<String, String> published, Optional<String> restored, Set<String> dropping) {
+    record State(Map<String, String> published, Optional<String> restored, Set<String> changing) {
 
         boolean hasPublished(NodeAddress member, RestoreId restore) {
             return restore.value().equals(published.get(member.value()));
         }
 
-        boolean mayHaveDropped(RestoreId restore) {
-            return dropping.contains(restore.value());
+        boolean mayHaveChanged(RestoreId restore) {
+            return changing.contains(restore.value());
         }
 
         boolean isRestored(RestoreId restore) {
@@ -62,7 +62,7 @@ final class EngineRestoreRegister {
         update(state -> {
             Map<String, String> published = new TreeMap<>(state.published());
             published.put(member.value(), restore.value());
-            return new State(published, state.restored(), state.dropping());
+            return new State(published, state.restored(), state.changing());
         });
     }
 
@@ -70,14 +70,14 @@ final class EngineRestoreRegister {
         update(state -> new State(state.published(), Optional.of(restore.value()), Set.of()));
     }
 
-    void recordDropping(RestoreId restore, boolean mayHaveDropped) throws IOException {
+    void recordChanging(RestoreId restore, boolean mayHaveChanged) throws IOException {
         update(state -> {
-            Set<String> dropping = new TreeSet<>(state.dropping());
-            dropping.remove(restore.value());
-            if (mayHaveDropped) {
-                dropping.add(restore.value());
+            Set<String> changing = new TreeSet<>(state.changing());
+            changing.remove(restore.value());
+            if (mayHaveChanged) {
+                changing.add(restore.value());
             }
-            return new State(state.published(), state.restored(), dropping);
+            return new State(state.published(), state.restored(), changing);
         });
     }
 
@@ -97,7 +97,7 @@ final class EngineRestoreRegister {
         return JsonWriter.object(json -> json.field("format_version", FORMAT_VERSION)
                 .object("published", members -> state.published().forEach(members::field))
                 .field("restored", state.restored().orElse(null))
-                .strings("dropping", new TreeSet<>(state.dropping())));
+                .strings("changing", new TreeSet<>(state.changing())));
     }
 
     private static State decode(Optional<PlanStore.StoredPlan> stored) throws IOException {
@@ -115,6 +115,6 @@ final class EngineRestoreRegister {
         return new State(
                 published,
                 json.optionalString("restored"),
-                Set.copyOf(json.optionalStrings("dropping").orElse(List.of())));
+                Set.copyOf(json.optionalStrings("changing").orElse(List.of())));
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node.cluster.engine;
 
+import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.operation.create.SnapshotAttempts;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
@@ -102,20 +103,35 @@ public final class EngineTarget implements RestoreTarget {
                     "The engine needs the parts of all members, and lacks those of " + awaited(register.read(), restore)
                             + ". Check that these members are running, and look for errors in their logs.");
         }
-        engine.checkSnapshot(name);
-        dropData(restore);
-        engine.restoreSnapshot(name);
+        replaceData(restore, name);
         // The plan store may not answer right after a restore, and a second restore would discard new writes.
         DurableFile.commit(restoredMarker(restore, staged.table()), new byte[0]);
         shareRestored(restore, staged.table());
     }
 
-    /** Records the step first, so that no member takes the rest of the data for its old table after a crash. */
-    private void dropData(RestoreId restore) throws Exception {
-        boolean hasDroppedBefore = register.read().mayHaveDropped(restore);
-        register.recordDropping(restore, true);
-        if (!engine.dropData()) {
-            register.recordDropping(restore, hasDroppedBefore);
+    /** Records the change before it begins, so that after a crash no member takes what is left for its old table. */
+    private void replaceData(RestoreId restore, String name) throws IOException {
+        boolean wasChanged = register.read().mayHaveChanged(restore);
+        boolean isChanged = wasChanged;
+        String step = "checkSnapshot";
+        try {
+            engine.checkSnapshot(name);
+            register.recordChanging(restore, true);
+            step = "dropData";
+            isChanged = true;
+            isChanged = engine.dropData() || wasChanged;
+            step = "restoreSnapshot";
+            engine.restoreSnapshot(name);
+        } catch (Exception e) {
+            Interrupts.throwIfInterrupted(e);
+            register.recordChanging(restore, isChanged);
+            throw new TableException(
+                    "The engine has failed in " + step + " (" + e.getClass().getSimpleName()
+                            + "). The log of this member has the error."
+                            + (isChanged
+                                    ? " The old data may be gone, so only a restore makes the members ready again."
+                                    : ""),
+                    e);
         }
     }
 
@@ -145,8 +161,8 @@ public final class EngineTarget implements RestoreTarget {
     public boolean isInPlace(RestoreId restore, TableName table) throws IOException {
         shareRestored(restore, table);
         EngineRestoreRegister.State state = register.read();
-        if (state.mayHaveDropped(restore)) { // False would let a cancellation put the members back into traffic.
-            throw new TableException("The engine has dropped its data, and has not restored the snapshot yet.");
+        if (state.mayHaveChanged(restore)) { // False would let a cancellation put the members back into traffic.
+            throw new TableException("The engine may have dropped its data, and has not restored the snapshot yet.");
         }
         return state.isRestored(restore);
     }

@@ -17,9 +17,6 @@ import java.util.function.Predicate;
 /** Names the members that do not have the table that their cluster has decided on, their errors, and the way out. */
 final class MembersBehindText {
 
-    private static final String GAVE_UP = "It has its old table.";
-    private static final String SILENT = "It has reported no error, so it is down or still busy.";
-
     private MembersBehindText() {}
 
     /**
@@ -61,10 +58,14 @@ final class MembersBehindText {
             return Optional.of("Table " + table.target() + " was replaced on " + AwaitedMembers.names(behind)
                     + " after its restore had been canceled. " + advice);
         }
-        NavigableMap<NodeAddress, String> reasons = new TreeMap<>();
-        behind.forEach(member -> reasons.put(
-                member, obstacles.getOrDefault(member, table.progress(member).gaveUp() ? GAVE_UP : SILENT)));
-        return Optional.of(new AwaitedMembers(reasons, true)
-                .describe("The restored table " + table.target() + " is not yet in place on", advice));
+        String missing =
+                "The restored table " + table.target() + " is not yet in place on " + AwaitedMembers.names(behind);
+        // Members without an error may only be waiting for those that have one.
+        NavigableMap<NodeAddress, String> reasons = new TreeMap<>(obstacles);
+        reasons.keySet().retainAll(behind);
+        if (reasons.isEmpty()) {
+            return Optional.of(missing + ". No error is known, so a member is down or still busy. " + advice);
+        }
+        return Optional.of(new AwaitedMembers(reasons, true).describe(missing + ". It is held up by", advice));
     }
 }
