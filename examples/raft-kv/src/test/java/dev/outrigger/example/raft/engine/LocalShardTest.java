@@ -2,16 +2,24 @@ package dev.outrigger.example.raft.engine;
 
 import static dev.outrigger.example.raft.engine.TestCluster.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.backup.spi.ShardDescription;
+import dev.outrigger.backup.spi.StagedTable;
+import dev.outrigger.backup.spi.StagedTable.StagedShard;
+import dev.outrigger.backup.spi.TableDescription;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.example.kv.store.SetCondition;
+import dev.outrigger.example.raft.backup.ClusterRestoreTarget;
 import dev.outrigger.example.raft.store.LogPosition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -82,6 +90,33 @@ class LocalShardTest {
         assertThat(cluster.nodes())
                 .allSatisfy(engine ->
                         assertThat(engine.shard(1).installedRestores()).isEmpty());
+    }
+
+    @Test
+    void aMemberWhoseCommitHasFailedCannotGiveUpAndFinishesWithoutTheLeader() throws Exception {
+        stage(cluster.nodes());
+        TableName table = new TableName("lower");
+        RaftEngine follower = cluster.followerOf(SHARD);
+        ClusterRestoreTarget target = new ClusterRestoreTarget(follower, directory);
+        ShardDescription shard =
+                new ShardDescription(0, Optional.empty(), LogPosition.NONE.index(), LogPosition.NONE.term());
+        StagedTable staged = new StagedTable(
+                restore,
+                table,
+                true,
+                TableDescription.NONE,
+                List.of(new StagedShard(shard, follower.shard(0).staging(restore))));
+        assertThat(target.isInPlace(restore, table)).isFalse();
+
+        Thread.currentThread().interrupt(); // Ends the wait for the leader, which has given up.
+        assertThatThrownBy(() -> target.commit(staged)).isInstanceOfAny(InterruptedException.class, IOException.class);
+        Thread.interrupted();
+
+        assertThatThrownBy(() -> target.isInPlace(restore, table)).hasMessageContaining("is being replaced");
+        target.commit(staged);
+        assertThat(target.isInPlace(restore, table)).isTrue();
+        target.drop(restore, table);
+        assertThat(directory.resolve("commits")).isEmptyDirectory();
     }
 
     @Test

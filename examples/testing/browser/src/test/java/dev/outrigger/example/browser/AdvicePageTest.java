@@ -23,18 +23,23 @@ class AdvicePageTest extends RestartableNodeFixture {
 
     /** Changes each status with a script before the page sees it. */
     private void changeStatus(String script) {
+        changeResponse("status", script);
+    }
+
+    /** Changes each response of a route with a script, in which it has the name of the route. */
+    private void changeResponse(String route, String script) {
         browser.run("""
                 const fetch = window.fetch;
                 window.fetch = async (url, options) => {
                     const response = await fetch(url, options);
-                    if (!url.pathname.endsWith('/status')) {
+                    if (!url.pathname.endsWith('/%1$s')) {
                         return response;
                     }
-                    const status = await response.json();
-                    %s;
-                    return Response.json(status);
+                    const %1$s = await response.json();
+                    %2$s;
+                    return Response.json(%1$s);
                 };
-                """.formatted(script));
+                """.formatted(route, script));
     }
 
     @Test
@@ -69,6 +74,20 @@ class AdvicePageTest extends RestartableNodeFixture {
         awaitText("#verdict", "All is well");
         node.backUp("after");
         browser.await(() -> browser.count("#job > .next") == 0);
+    }
+
+    @Test
+    void membersThatAreBehindInARestoreAreNamedWithoutALinkToAJobOfAnotherMember() throws IOException {
+        node.start();
+        open("#/", "#facts a");
+
+        changeResponse(
+                "backups", "backups.partial_restore = { job_id: null, message: 'It is not yet in place on n3.' }");
+
+        awaitText("#partial-restore", "Members are behind in a restore");
+        assertThat(browser.text("#partial-restore"))
+                .contains("not yet in place on n3")
+                .doesNotContain("Show the job");
     }
 
     @Test

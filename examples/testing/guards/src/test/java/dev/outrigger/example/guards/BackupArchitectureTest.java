@@ -121,7 +121,7 @@ class BackupArchitectureTest {
                 .containsOnly("BackupsBuilder");
         assertThat(callers(call -> call.getName().equals("SINGLE_NODE")).map(BackupArchitectureTest::file))
                 .as("those who create the plan of a single node, and run it")
-                .containsOnly("RestorePlan", "RestorePlanner", "SingleNodeRestore");
+                .containsOnly("RestorePlan", "RestorePlanCodec", "RestorePlanner", "SingleNodeRestore");
     }
 
     /** Both would be ways to ask all the same. */
