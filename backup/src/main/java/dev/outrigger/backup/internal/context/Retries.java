@@ -65,7 +65,7 @@ public final class Retries {
         this.control = control;
     }
 
-    /** Returns retries that repeat nothing, and still tell a throttled request when the job {@linkplain #mustStop must stop}. */
+    /** Returns retries that repeat nothing, and still tell a throttled request when it {@linkplain #mustHurry must hurry}. */
     public static Retries none(JobControl control) {
         return new OutageTracker(() -> 0, Duration.ZERO).retries(control);
     }
@@ -79,11 +79,7 @@ public final class Retries {
      * interval. Only one thread asks at a time.
      */
     public Condition onlyWhile(Duration interval, BooleanSupplier holds) {
-        Condition condition = new Condition(interval, holds);
-        if (isEnabled()) {
-            conditions.add(condition);
-        }
-        return condition;
+        return add(new Condition(interval, holds, false));
     }
 
     /**
@@ -91,12 +87,20 @@ public final class Retries {
      * no attempt would get past it. Only for jobs that record no damage for such a file.
      */
     public Condition onlyWithin(Duration interval, BooleanSupplier isWithinLimit) {
-        return onlyWhile(interval, () -> {
+        BooleanSupplier holds = () -> {
             if (!isWithinLimit.getAsBoolean()) {
                 isAtLimit = true;
             }
             return !isAtLimit;
-        });
+        };
+        return add(new Condition(interval, holds, true));
+    }
+
+    private Condition add(Condition condition) {
+        if (!equals(NONE)) { // All jobs share that one.
+            conditions.add(condition);
+        }
+        return condition;
     }
 
     /**
@@ -113,8 +117,16 @@ public final class Retries {
         return isWaiting;
     }
 
+    /**
+     * Tells a throttled request whether to stop waiting, and evaluates the conditions as any other wait does. A {@linkplain #onlyWithin limit}
+     * counts only while the job is stalled. Otherwise no attempt that exceeds it could get through a bucket that throttles now and then.
+     */
+    public boolean mustHurry() {
+        return !mayWait(control.storeWaits().isStalled());
+    }
+
     /** Tells whether the job was cancelled, or must stop for another reason. */
-    public boolean mustStop() {
+    private boolean mustStop() {
         try {
             control.throwIfStopped();
             return false;
@@ -151,7 +163,7 @@ public final class Retries {
     /** Returns false if the retries end before that time. */
     private boolean sleepUntil(long end) throws InterruptedIOException {
         try {
-            while (mayWait()) {
+            while (mayWait(true)) {
                 long left = end - ticker.nanoTime();
                 if (left <= 0) {
                     return true;
@@ -164,9 +176,13 @@ public final class Retries {
         }
     }
 
-    private boolean mayWait() {
+    private boolean mayWait(boolean limitsCount) {
         try {
-            if (!mustStop() && !ended && conditions.stream().allMatch(Condition::holds)) {
+            if (!mustStop()
+                    && !ended
+                    && conditions.stream()
+                            .filter(condition -> limitsCount || !condition.isLimit)
+                            .allMatch(Condition::holds)) {
                 return true;
             }
         } catch (JobStoppedException e) {
@@ -181,13 +197,15 @@ public final class Retries {
 
         private final long intervalNanos;
         private final BooleanSupplier holds;
+        private final boolean isLimit;
         private final AtomicBoolean isAsked = new AtomicBoolean();
 
         private volatile OptionalLong heldAt = OptionalLong.empty();
 
-        private Condition(Duration interval, BooleanSupplier holds) {
+        private Condition(Duration interval, BooleanSupplier holds, boolean isLimit) {
             this.intervalNanos = interval.toNanos();
             this.holds = holds;
+            this.isLimit = isLimit;
         }
 
         /** Evaluates the condition if it is due. That may take long, so other threads do not wait for it, and can still notice a cancellation. */
@@ -283,7 +301,7 @@ public final class Retries {
         private boolean pause(StoreException failure) throws InterruptedIOException {
             long now = ticker.nanoTime();
             if (since.isEmpty()) {
-                if (!mayWait()) {
+                if (!mayWait(true)) {
                     return false;
                 }
                 since = OptionalLong.of(join(failure, now));

@@ -36,7 +36,7 @@ final class RetryingStore extends ReadForwardingStore {
     /** @param store is closed with the returned store. Any retries that it already has are replaced */
     static ObjectStore of(Location location, ObjectStore store, Retries retries) {
         ObjectStore plain =
-                plain(store) instanceof PatientStore patient ? patient.hurriedBy(retries::mustStop) : plain(store);
+                plain(store) instanceof PatientStore patient ? patient.hurriedBy(retries::mustHurry) : plain(store);
         return retries.isEnabled() ? new RetryingStore(plain, new RetryingRequests(location, plain, retries)) : plain;
     }
 
