@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.outrigger.backup.store.s3.AwsFilesOfUser;
 import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.TmpfsMount;
 import java.nio.file.Files;
@@ -78,6 +79,25 @@ class PermissionsTest {
         shell("chown -R 7001 7001");
         assertThat(node(7001, "022", "one", "backup b3", "restore b3", "check").getLast())
                 .isEqualTo("well");
+    }
+
+    @Test
+    void anAwsFileInAClosedDirectoryIsMissingOnlyIfNothingSuggestsIt() throws Exception {
+        shell("install -d -m 700 closed 7001/.aws; ln -s ../closed/aws 7002/.aws");
+
+        assertThat(awsFiles("HOME=$PWD/closed")).isEqualTo("well");
+        assertThat(awsFiles("HOME=$PWD/7003")).isEqualTo("well");
+        assertThat(List.of(awsFiles("HOME=$PWD/7001"), awsFiles("HOME=$PWD/7002")))
+                .containsOnly("the AWS file ~/.aws/credentials cannot be read, since permission is denied");
+        assertThat(awsFiles("HOME=$PWD/7003 AWS_CONFIG_FILE=$PWD/closed/deeper/config"))
+                .isEqualTo("the AWS file in AWS_CONFIG_FILE cannot be read, since permission is denied");
+    }
+
+    private String awsFiles(String variables) throws Exception {
+        return shell(as(7001) + "env -i " + variables + " "
+                        + String.join(" ", ChildJvm.java("-XX:-UsePerfData", "-cp", classPath)) + " "
+                        + AwsFilesOfUser.class.getName())
+                .getLast();
     }
 
     @Test

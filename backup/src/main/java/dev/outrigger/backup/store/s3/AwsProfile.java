@@ -3,9 +3,12 @@ package dev.outrigger.backup.store.s3;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.text.IoCause;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,15 +41,15 @@ record AwsProfile(ProfileFile files, String name, List<Flaw> flaws) {
         List<Flaw> flaws = new ArrayList<>();
         for (AwsFile file : AwsFile.ofProcess()) {
             // The SDK would also skip a file that this process may not read, and then use another store.
-            if (Files.isRegularFile(file.path())) {
-                try {
+            try {
+                if (file.exists()) {
                     files.addFile(ProfileFile.builder()
                             .content(file.path())
                             .type(file.type())
                             .build());
-                } catch (RuntimeException e) {
-                    flaws.add(file.flaw(e));
                 }
+            } catch (RuntimeException e) {
+                flaws.add(file.flaw(e));
             }
         }
         return new AwsProfile(files.build(), name, List.copyOf(flaws));
@@ -68,6 +71,23 @@ record AwsProfile(ProfileFile files, String name, List<Flaw> flaws) {
                             ProfileFile.Type.CONFIGURATION,
                             ProfileFileSystemSetting.AWS_CONFIG_FILE,
                             "~/.aws/config"));
+        }
+
+        /** Throws if nobody can tell, although a setting or the directory {@code .aws} suggests that the file exists. */
+        private boolean exists() {
+            try {
+                return Files.readAttributes(path, BasicFileAttributes.class).isRegularFile();
+            } catch (NoSuchFileException e) {
+                return false;
+            } catch (IOException e) {
+                Path directory = path.resolveSibling("");
+                if (setting.getStringValue().isPresent()
+                        || Files.isDirectory(directory)
+                        || Files.isSymbolicLink(directory)) {
+                    throw new UncheckedIOException(e);
+                }
+                return false; // A service often may not enter the home directory that it has inherited.
+            }
         }
 
         private Flaw flaw(RuntimeException e) {

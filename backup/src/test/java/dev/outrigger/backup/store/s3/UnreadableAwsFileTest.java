@@ -130,6 +130,15 @@ class UnreadableAwsFileTest {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
+    void aFileBehindADirectoryThatCannotBeEnteredIsNotTakenForAMissingOne() throws IOException {
+        Path loop = Files.createSymbolicLink(home.resolve("loop"), home.resolve("loop"));
+        aws.set("AWS_CONFIG_FILE", loop.resolve("config"));
+
+        assertThatThrownBy(aws::open).hasMessageContaining("the AWS file in AWS_CONFIG_FILE cannot be read");
+    }
+
+    @Test
     @NeedsUnix("file modes")
     void aFileWithoutPermissionIsNotTakenForAMissingOne() throws IOException {
         aws.profile("");
