@@ -13,8 +13,10 @@ import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
+import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
+import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.repository.BackupCommit;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.FileRemoval;
@@ -24,6 +26,7 @@ import dev.outrigger.backup.internal.repository.series.SeriesBasesCache;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.Sentences;
 import dev.outrigger.text.TimeText;
@@ -271,8 +274,9 @@ public final class BackupAttempt {
      * @param decided the manifest or tombstone of this id
      */
     private BackupOutcome outcome(Manifest decided) throws IOException, BackupConflictException {
-        release(ownLock(), decided);
         if (decided.token().equals(request.token()) && decided.status().isBackup()) {
+            Housekeeping.tryRemove(request.id(), () -> release(ownLock(), decided))
+                    .ifPresent(this::warnOfLeftovers);
             return new BackupOutcome(
                     request.id(),
                     inRequestedOrder(decided.tables()),
@@ -280,7 +284,16 @@ public final class BackupAttempt {
                     repository.lockedUntil(decided),
                     IncrementalSummary.of(decided));
         }
+        release(ownLock(), decided);
         throw conflict(describe(decided));
+    }
+
+    private void warnOfLeftovers(StoreException failure) {
+        snapshots.addWarning(BackupWarning.of(Sentences.join(
+                "The backup is committed, but its lock file " + new BackupNames(request.id()).lock()
+                        + " or unused files and unfinished uploads of this backup stay at the location",
+                failure.reason(),
+                "Then run a cleanup of the location, which removes them.")));
     }
 
     private void release(Optional<BackupLockRecord> lock, Manifest decided) throws IOException {

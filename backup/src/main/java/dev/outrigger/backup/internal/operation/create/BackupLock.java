@@ -125,10 +125,13 @@ final class BackupLock {
         if (isNew) {
             lock.schedule.written(context.ticker(), 0);
         } else {
-            // An earlier attempt may have died while it wrote the lock, or the manifest.
+            // An earlier attempt may have died while it wrote the lock, or the manifest. The release of the lock tries
+            // again.
             FileRemoval removal = repository.removal(JobControl.NONE);
-            removal.removeUnfinished(lock.names.lock());
-            removal.removeUnfinished(lock.names.manifest());
+            Housekeeping.tryRemove(id, () -> {
+                removal.removeUnfinished(lock.names.lock());
+                removal.removeUnfinished(lock.names.manifest());
+            });
         }
         if (!held.bootId().equals(fresh.bootId())) {
             lock.write(List.of());

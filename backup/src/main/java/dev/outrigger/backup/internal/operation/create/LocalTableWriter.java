@@ -66,6 +66,9 @@ public final class LocalTableWriter implements TableWriter {
         // The store may fail while it removes them. Then the next attempt must not count on any of them.
         attempt.writtenObjects().forget(files);
         attempt.snapshots().close(failed);
-        attempt.repository().removal(JobControl.NONE).removeOwn(files);
+        // The lock names them, so its release tries again.
+        Housekeeping.tryRemove(
+                attempt.request().id(),
+                () -> attempt.repository().removal(JobControl.NONE).removeOwn(files));
     }
 }
