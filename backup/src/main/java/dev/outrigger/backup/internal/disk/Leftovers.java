@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
@@ -47,7 +48,8 @@ public final class Leftovers {
 
     private final List<Supplier<List<Leftovers>>> included = new CopyOnWriteArrayList<>();
 
-    private final ReadWriteLock hostCalls = new ReentrantReadWriteLock();
+    /** By table, so that a host that hangs in one removal can still put other tables in place. */
+    private final Map<String, ReadWriteLock> hostCalls = new ConcurrentHashMap<>();
 
     /** Removes something, on the thread of a job or in the background. */
     @FunctionalInterface
@@ -140,7 +142,7 @@ public final class Leftovers {
     }
 
     /**
-     * Lets the host remove something.
+     * Lets the host remove something that no commit touches.
      *
      * @param name follows "Cannot remove", and identifies what is removed
      * @param retry what {@link #retry} calls if the removal fails. Other jobs may have run by then
@@ -153,29 +155,39 @@ public final class Leftovers {
                 staying.remove(name);
             } catch (Exception e) {
                 keepInterrupt(e);
-                add(name, Optional.empty(), Optional.of(() -> runAlone(retry)), e);
+                add(name, Optional.empty(), Optional.of(retry), e);
             }
         }
     }
 
-    private void runAlone(Removal retry) throws Exception {
-        if (!hostCalls.writeLock().tryLock()) {
-            throw new IOException("The application is putting a table in place, so the removal waits");
+    /** Lets the host remove files of a table. The retry is left out during {@link #withoutRetries} for that table. */
+    public void remove(String name, String table, Removal removal, Removal retry) {
+        remove(name, removal, () -> runAlone(hostCalls(table).writeLock(), retry));
+    }
+
+    private ReadWriteLock hostCalls(String table) {
+        return hostCalls.computeIfAbsent(table, any -> new ReentrantReadWriteLock());
+    }
+
+    private static void runAlone(Lock lock, Removal retry) throws Exception {
+        if (!lock.tryLock()) {
+            throw new IOException("The application is putting the table in place, so the removal waits");
         }
         try {
             retry.run();
         } finally {
-            hostCalls.writeLock().unlock();
+            lock.unlock();
         }
     }
 
-    /** Calls the host while no {@linkplain #remove removal} is repeated. A late drop could otherwise remove what a commit is replacing. */
-    public void withoutRetries(Callable<?> call) throws Exception {
-        hostCalls.readLock().lockInterruptibly();
+    /** Calls the host while no {@linkplain #remove removal} of a table is repeated. A late drop could otherwise remove what a commit is replacing. */
+    public void withoutRetries(String table, Callable<?> call) throws Exception {
+        Lock lock = hostCalls(table).readLock();
+        lock.lockInterruptibly();
         try {
             call.call();
         } finally {
-            hostCalls.readLock().unlock();
+            lock.unlock();
         }
     }
 

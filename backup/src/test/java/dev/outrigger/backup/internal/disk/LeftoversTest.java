@@ -1,14 +1,18 @@
 package dev.outrigger.backup.internal.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.testing.TestFiles;
+import dev.outrigger.testing.Timeouts;
 import dev.outrigger.testing.UndeletableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,10 +68,12 @@ class LeftoversTest {
 
     @Test
     void theHostRemovesNothingWhileItPutsATableInPlace() throws Exception {
-        leftovers.remove("the files", FAILING, retries::incrementAndGet);
+        leftovers.remove("the files", "orders", FAILING, retries::incrementAndGet);
 
-        leftovers.withoutRetries(() -> CompletableFuture.runAsync(leftovers::retry, task -> new Thread(task).start())
-                .join());
+        leftovers.withoutRetries(
+                "orders",
+                () -> CompletableFuture.runAsync(leftovers::retry, task -> new Thread(task).start())
+                        .join());
 
         assertThat(retries).hasValue(0);
         assertThat(leftovers.summary().orElseThrow().text())
@@ -76,6 +82,39 @@ class LeftoversTest {
         leftovers.retry();
         assertThat(retries).hasValue(1);
         assertThat(leftovers.summary()).isEmpty();
+    }
+
+    @Test
+    void aRetryThatHangsHoldsBackOnlyTheCommitOfItsOwnTable() throws Exception {
+        CompletableFuture<Void> host = new CompletableFuture<>();
+        leftovers.remove("the files", "orders", FAILING, () -> {
+            retries.incrementAndGet();
+            host.join();
+        });
+        Thread retry = Thread.ofPlatform().start(leftovers::retry);
+        List<String> committed = new CopyOnWriteArrayList<>();
+        Thread orders;
+        try {
+            await().until(() -> retries.get() == 1);
+            orders = commit("orders", committed);
+            await().until(() -> orders.getState() == Thread.State.WAITING);
+
+            commit("users", committed).join(Timeouts.WAIT);
+
+            assertThat(committed).containsExactly("users");
+        } finally {
+            host.complete(null);
+            retry.join();
+        }
+        orders.join();
+        assertThat(committed).containsExactly("users", "orders");
+    }
+
+    private Thread commit(String table, List<String> committed) {
+        return Thread.ofPlatform().start(new FutureTask<>(() -> {
+            leftovers.withoutRetries(table, () -> committed.add(table));
+            return true;
+        }));
     }
 
     @Test

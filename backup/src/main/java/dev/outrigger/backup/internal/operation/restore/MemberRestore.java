@@ -524,10 +524,12 @@ public final class MemberRestore {
         // Forget them first: the call may take effect and still fail, and new files may reuse old names and inodes.
         context.knownFiles().forget(staged.table());
         context.leftovers()
-                .withoutRetries(() -> HostPauseRecorder.callHost(context.target(), () -> {
-                    context.target().commit(staged);
-                    return true;
-                }));
+                .withoutRetries(
+                        staged.table().value(),
+                        () -> HostPauseRecorder.callHost(context.target(), () -> {
+                            context.target().commit(staged);
+                            return true;
+                        }));
     }
 
     private boolean isInPlace(RestorePlan plan, PlannedTable table) throws Exception {

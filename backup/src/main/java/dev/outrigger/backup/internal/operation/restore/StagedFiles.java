@@ -23,7 +23,7 @@ public record StagedFiles(RestoreContext context, Staging key) {
     }
 
     private void remove(Leftovers.Removal removal) {
-        context.leftovers().remove(name(), removal, this::dropOrAbort);
+        context.leftovers().remove(name(), key.table().value(), removal, this::dropOrAbort);
     }
 
     /** If the host cannot tell whether the table is in place, its files stay: the table that it has replaced may be among them. */
