@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.node;
 
 import dev.outrigger.backup.internal.disk.Leftovers;
+import dev.outrigger.backup.internal.disk.UnnamedTempFiles;
 import dev.outrigger.backup.internal.job.queue.FileTaskStore;
 import dev.outrigger.backup.internal.job.queue.TaskStore;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
@@ -82,8 +83,7 @@ public record JobStateStores(TaskStore tasks, UnreadablePlanTracker plans, Linea
     private static void removeTemporaryFiles(Path parts, Leftovers leftovers) {
         try {
             leftovers.sweep(parts).stream()
-                    .filter(file ->
-                            file.toString().endsWith(".part") || file.toString().endsWith(".list"))
+                    .filter(UnnamedTempFiles::isTemporary)
                     .forEach(leftovers::delete);
         } catch (IOException e) {
             LOG.warn("The temporary files in {} cannot be listed. The node tries again at its next start", parts, e);

@@ -17,8 +17,6 @@ import java.nio.file.Path;
 /** A part in a temporary file. */
 final class SpooledPart extends PartBuffer {
 
-    static final String SUFFIX = ".part";
-
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final Path directory;
@@ -33,7 +31,7 @@ final class SpooledPart extends PartBuffer {
     /** Creates an empty part. Creates the directory too if it does not exist. */
     static SpooledPart create(long capacity, Path directory) throws IOException {
         try {
-            return new SpooledPart(capacity, directory, UnnamedTempFiles.create(directory, SUFFIX));
+            return new SpooledPart(capacity, directory, UnnamedTempFiles.create(directory, UnnamedTempFiles.Kind.PART));
         } catch (IOException e) {
             throw failure(directory, e);
         }

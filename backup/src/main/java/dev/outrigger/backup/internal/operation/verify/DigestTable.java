@@ -86,7 +86,7 @@ final class DigestTable implements Closeable {
     }
 
     private void moveToFile() throws IOException {
-        file = UnnamedTempFiles.create(directory, ".list");
+        file = UnnamedTempFiles.create(directory, UnnamedTempFiles.Kind.LIST);
         store(0, memory);
         memory = new byte[0];
     }

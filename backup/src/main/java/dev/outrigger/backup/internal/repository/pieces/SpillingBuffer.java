@@ -46,7 +46,7 @@ final class SpillingBuffer implements Closeable {
     private void appendToFile(byte[] line) throws IOException {
         try {
             if (file == null) {
-                file = UnnamedTempFiles.create(directory, ".list");
+                file = UnnamedTempFiles.create(directory, UnnamedTempFiles.Kind.LIST);
                 UnnamedTempFiles.write(file, ByteBuffer.wrap(memory, 0, (int) length), 0);
                 memory = new byte[0];
             }
