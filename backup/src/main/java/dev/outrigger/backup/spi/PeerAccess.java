@@ -3,6 +3,7 @@ package dev.outrigger.backup.spi;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.cluster.PeerCredentials;
+import dev.outrigger.secrets.SecretValue;
 import java.time.Duration;
 
 /**
@@ -36,6 +37,16 @@ public record PeerAccess(
      */
     public static PeerAccess of(PeerCredentials credentials) {
         return new PeerAccess(credentials, Duration.ofSeconds(5), Duration.ofMinutes(1), Duration.ofMinutes(1));
+    }
+
+    /**
+     * Returns an access with the defaults of {@link #of}, and a bearer token that never changes.
+     *
+     * @param token must be allowed to write on the other members
+     */
+    public static PeerAccess ofToken(String token) {
+        SecretValue secret = SecretValue.of(token);
+        return of(PeerCredentials.ofToken(() -> secret));
     }
 
     /**
