@@ -142,7 +142,7 @@ groups:
   # These rules fire only for nodes that make backups.
   - name: outrigger-backups
     rules:
-      # The members of a cluster share a writer. Only the member that made a backup knows when.
+      # The members of a cluster share a writer. Up to 0.7.0, only the member that made a backup knows when.
       - record: job_writer:outrigger_backup_last_success_timestamp_seconds:max
         expr: >-
           max by (job, writer) (outrigger_backup_last_success_timestamp_seconds

@@ -352,6 +352,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .prefixedMetrics(sidecar -> metrics.metrics(
                         sidecar.metricsPrefix(),
                         services.backup().writer(),
+                        latest::completedByOtherMember,
                         latest::metric,
                         scheduler.report()::metric))
                 .statusLine(

@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -38,6 +39,7 @@ public final class BackupMetrics {
 
     private static final double MILLIS = 1_000;
 
+    private final InstantSource clock;
     private final Instant startedAt;
     private final TransferMetrics backup;
     private final TransferMetrics restore;
@@ -54,6 +56,7 @@ public final class BackupMetrics {
     private volatile Optional<Instant> lockedUntil = Optional.empty();
 
     public BackupMetrics(InstantSource clock) {
+        this.clock = clock;
         this.startedAt = clock.instant();
         this.backup = new TransferMetrics(clock);
         this.restore = new TransferMetrics(clock);
@@ -139,11 +142,12 @@ public final class BackupMetrics {
     /**
      * Describes the last backup for people. Without the record of a job, it tells what else the node knows of backups.
      *
-     * @param ofOtherMember the age of a later backup than this node's jobs have made
+     * @param ofOtherMember the end of a later backup than this node's jobs have made
      */
-    public String lastBackup(WriterName writer, boolean restoredByTool, Optional<Duration> ofOtherMember) {
+    public String lastBackup(WriterName writer, boolean restoredByTool, Optional<Instant> ofOtherMember) {
         String good = ofOtherMember
-                .map(age -> "the last backup of the cluster was completed " + ago(age))
+                .map(end ->
+                        "the last backup of the cluster was completed " + ago(Duration.between(end, clock.instant())))
                 .or(() -> backup.lastSuccess()
                         .map(age -> "the last backup recorded on this node was completed " + ago(age)))
                 .or(() -> describeStored(writer))
@@ -174,21 +178,27 @@ public final class BackupMetrics {
     /**
      * Returns the metrics of backups and restores, whose names begin with a prefix.
      *
+     * @param ofOtherMember returns the end of a later backup than this node's jobs have made
      * @param latestFailure creates the metric of the latest backup from its name
      * @param expectedRuns creates the metric of the schedules from its name
      */
     public MetricsSource metrics(
             String prefix,
             WriterName writer,
+            Supplier<Optional<Instant>> ofOtherMember,
             Function<String, MetricFamily> latestFailure,
             Function<String, MetricFamily> expectedRuns) {
         List<MetricFamily> families = new ArrayList<>(backup.families(
-                prefix + "_backup", "backups", "Bytes that backups have read, before compression, changed or not."));
+                prefix + "_backup",
+                "backups",
+                "Bytes that backups have read, before compression, changed or not.",
+                ofOtherMember));
         families.add(MetricFamily.counter(
                 prefix + "_backup_skipped_bytes_total",
                 "Bytes of immutable files that backups have not read again.",
                 skippedBytes::sum));
-        families.addAll(restore.families(prefix + "_restore", "restores", "Bytes transferred by restores."));
+        families.addAll(
+                restore.families(prefix + "_restore", "restores", "Bytes transferred by restores.", Optional::empty));
         families.add(latestFailure.apply(prefix + "_backup_latest_failure_timestamp_seconds"));
         families.add(expectedRuns.apply(prefix + "_backup_expected_timestamp_seconds"));
         families.add(writerStart(prefix, writer));

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Metrics of backups or of restores since the start of the process. Safe for use by many threads. */
@@ -92,9 +93,11 @@ public final class TransferMetrics {
     }
 
     /** Returns 0 for a time in the future. Such a time comes from a wrong clock, and would hide that later backups fail. */
-    private double lastSuccessSeconds() {
-        long millis = lastSuccessMillis.get();
-        return millis > clock.millis() ? NEVER : millis / MILLIS;
+    private double lastSuccessSeconds(Optional<Instant> ofOtherMember) {
+        long own = lastSuccessMillis.get();
+        long other = ofOtherMember.map(Instant::toEpochMilli).orElse(NEVER);
+        long now = clock.millis();
+        return Math.max(own > now ? NEVER : own, other > now ? NEVER : other) / MILLIS;
     }
 
     /**
@@ -103,8 +106,10 @@ public final class TransferMetrics {
      * @param prefix begins the metric names, such as {@code outrigger_backup}
      * @param what describes the jobs, such as {@code backups}
      * @param bytesHelp says which bytes they count
+     * @param ofOtherMember returns the end of a later success than this node's jobs have had
      */
-    List<MetricFamily> families(String prefix, String what, String bytesHelp) {
+    List<MetricFamily> families(
+            String prefix, String what, String bytesHelp, Supplier<Optional<Instant>> ofOtherMember) {
         return List.of(
                 MetricFamily.counter(prefix + "_bytes_total", bytesHelp, bytes::sum),
                 MetricFamily.ofEach(
@@ -117,7 +122,7 @@ public final class TransferMetrics {
                 MetricFamily.gauge(
                         prefix + "_last_success_timestamp_seconds",
                         "End time of the latest of the completed " + what + "; 0 if this node knows none.",
-                        this::lastSuccessSeconds),
+                        () -> lastSuccessSeconds(ofOtherMember.get())),
                 MetricFamily.gauge(
                         prefix + "_last_duration_seconds",
                         "Duration of the latest of the completed " + what + ", from request to end.",

@@ -187,13 +187,13 @@ public final class LatestBackupOutcomes {
                 .toList();
     }
 
-    /** Returns the age of the cluster's last complete backup of all tables, unless this node has the job of that backup or of a later one. */
-    public Optional<Duration> completedByOtherMember() {
+    /** Returns the end of the cluster's last complete backup of all tables, unless this node has the job of that backup or of a later one. */
+    public Optional<Instant> completedByOtherMember() {
         return Optional.ofNullable(shared.get(COMPLETE))
                 .filter(last -> lastToEnd(jobs.get(), COMPLETE)
                         .filter(own -> byTime().compare(own, last) >= 0)
                         .isEmpty())
-                .map(last -> Duration.between(last.at(), clock.instant()));
+                .map(EndedBackup::at);
     }
 
     /** Describes the failures for people; empty if there are none. */
