@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.context.SetAsideTables;
 import dev.outrigger.backup.internal.context.TestRestorePreemption;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.disk.Leftovers;
+import dev.outrigger.backup.internal.host.LeftoverOwner;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.host.TableLayoutOwner;
 import dev.outrigger.backup.internal.job.BackupRestoreOrder;
@@ -133,12 +134,16 @@ final class JobServicesFactory {
                 settings.nanoTime);
     }
 
-    /** Joins the leftovers of the state directory and the data directories. */
+    /** Joins the leftovers of the state directory, the data directories and an engine's snapshots. */
     private static Leftovers leftovers(BackupsBuilder settings, JobStateStores jobStores, BackupContext backup) {
         Leftovers all = jobStores.leftovers();
         all.include(() -> List.of(backup.knownFiles().leftovers()));
         all.include(SetAsideTables.of(settings.source, settings.clock)::leftovers);
         all.include(SetAsideTables.of(settings.target, settings.clock)::leftovers);
+        if (settings.source instanceof LeftoverOwner owner) {
+            Leftovers ofSource = owner.sweepAtStart();
+            all.include(() -> List.of(ofSource));
+        }
         return all;
     }
 

@@ -17,6 +17,9 @@ public interface SnapshotEngine {
      * Takes a snapshot of the whole cluster, and returns when the part of each running member is complete. Called on one member, and only
      * once with each name. The library removes the snapshot.
      *
+     * <p>A member distrusts the parts that it finds at its start. If the engine runs in another process than the sidecar, this method must therefore
+     * throw if the engine of a member has died during the call.
+     *
      * @param name has only letters, digits and {@code _}
      * @throws Exception if the snapshot fails; the backup tries twice more, with other names
      */

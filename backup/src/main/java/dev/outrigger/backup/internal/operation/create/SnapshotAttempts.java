@@ -14,8 +14,16 @@ public final class SnapshotAttempts {
     }
 
     public static SnapshotAttempt of(BackupId backup, UUID unique) {
-        return new SnapshotAttempt(
-                backup.clientId(), "outrigger_" + unique.toString().replace("-", ""));
+        return new SnapshotAttempt(backup.clientId(), name(unique));
+    }
+
+    /** Returns a name that an attempt could have, but none has. */
+    public static String unusedName() {
+        return name(UUID.randomUUID());
+    }
+
+    private static String name(UUID unique) {
+        return "outrigger_" + unique.toString().replace("-", "");
     }
 
     /** Tells whether an attempt can have this name. */

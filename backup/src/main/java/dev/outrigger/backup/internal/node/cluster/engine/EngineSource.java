@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.node.cluster.engine;
 
+import dev.outrigger.backup.internal.disk.Leftovers;
+import dev.outrigger.backup.internal.host.LeftoverOwner;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardSnapshot;
@@ -14,7 +16,21 @@ import java.util.Optional;
 
 /** Backs up each member's part of an engine's snapshot as one shard. The description of the table is the name of the snapshot. Safe for use by many threads. */
 public record EngineSource(SnapshotEngine engine, MemberParts members, PartDirectory directory)
-        implements BackupSource {
+        implements BackupSource, LeftoverOwner {
+
+    /** Removes the parts that earlier cuts have left on this member. Other sources remove their own. */
+    public static void discardParts(BackupSource source) {
+        if (source instanceof EngineSource own) {
+            own.directory.discardAll();
+        }
+    }
+
+    /** The last process may have died while the engine wrote a part, so no part is kept for a backup. */
+    @Override
+    public Leftovers sweepAtStart() {
+        directory.discardAll();
+        return directory.leftovers();
+    }
 
     @Override
     public List<TableName> tables() {
@@ -28,7 +44,13 @@ public record EngineSource(SnapshotEngine engine, MemberParts members, PartDirec
 
     @Override
     public void takeCut(TableName table, SnapshotAttempt attempt) throws Exception {
-        engine.takeSnapshot(attempt.name());
+        directory.discardAll(); // The disk may have room for only one snapshot.
+        try {
+            engine.takeSnapshot(attempt.name());
+        } catch (Exception e) {
+            directory.discardAll();
+            throw e;
+        }
     }
 
     @Override
@@ -59,8 +81,8 @@ public record EngineSource(SnapshotEngine engine, MemberParts members, PartDirec
         }
 
         @Override
-        public void close() throws IOException {
-            directory.remove(name);
+        public void close() {
+            directory.discard(name);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.node.cluster.engine;
 
 import dev.outrigger.backup.directory.StagingDirectory;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.operation.create.SnapshotAttempts;
 import dev.outrigger.backup.spi.RestoreId;
@@ -18,19 +19,20 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A member's directory of the engine's snapshots. A part comes and goes by one rename, so that nobody takes half of it for the whole. Snapshots that
  * the library has not named are never touched. Safe for use by many threads.
  *
  * <pre>
- *   NAME                                      a part
+ *   NAME                                      a part, or one that is being deleted under a new name
+ *   leftover-ID                               what could not be deleted, see {@link Leftovers}
  *   .outrigger/staging/RESTORE.data/published the name under which that restore has given its part to the engine
- *   .outrigger/discarded/NAME                 an empty file for a part that was removed unread
- *   .outrigger/trash/…                        what is being deleted
  * </pre>
  */
 public final class PartDirectory {
@@ -39,16 +41,25 @@ public final class PartDirectory {
     private static final String PUBLISHED = "published";
 
     private final Path root;
-    private final Path discarded;
-    private final Path trash;
     private final StagingDirectory staging;
+    private final Leftovers leftovers = new Leftovers();
+
+    /**
+     * The parts that may lack files: the engine may have died while it wrote them, or may create them again after their removal. Kept in memory, so
+     * that a full disk can be freed. The next process distrusts all that it finds. Guarded by this.
+     */
+    private final Set<String> distrusted = new HashSet<>();
+
+    /** Whether the parts from before this process are known. Guarded by this. */
+    private boolean hasListed;
 
     public PartDirectory(Path root) {
-        Path own = root.resolve(".outrigger");
         this.root = root;
-        this.discarded = own.resolve("discarded");
-        this.trash = own.resolve("trash");
-        this.staging = new StagingDirectory(own.resolve("staging"));
+        this.staging = new StagingDirectory(root.resolve(".outrigger").resolve("staging"));
+    }
+
+    Leftovers leftovers() {
+        return leftovers;
     }
 
     StagingDirectory staging() {
@@ -62,48 +73,61 @@ public final class PartDirectory {
 
     /** Returns a part for a backup, and removes the parts that earlier backups have left. */
     synchronized Path open(String name) throws IOException {
-        removeLeftovers(name);
+        discardAll(other -> !hasListed || !other.equals(name));
         Path part = root.resolve(name);
-        if (!Files.isDirectory(part) || Files.exists(discarded.resolve(name))) {
+        if (!Files.isDirectory(part) || distrusted.contains(name)) {
             throw new TableException(
-                    "This member has no part of the engine's snapshot " + name
-                            + ". It may have been down, or another backup has run at the same time. Repeat the request. If that does not help,"
+                    "This member has no complete part of the engine's snapshot " + name
+                            + ". It may have been down or restarted, or another backup has run at the same time. Repeat the request. If that does not help,"
                             + " the application's developer must check snapshotDirectory(), and that takeSnapshot() waits for all members.");
         }
         return part;
     }
 
-    private void removeLeftovers(String current) {
+    /** Removes all parts but those of unfinished restores. No backup reads any of them afterwards. What stays is one of the {@link #leftovers}. */
+    synchronized void discardAll() {
         try {
-            List<String> published = published();
-            for (Path part : FileTree.list(root)) {
-                String name = String.valueOf(part.getFileName());
-                if (SnapshotAttempts.isName(name) && !name.equals(current) && !published.contains(name)) {
-                    // The engine may still be writing it for another backup, and would then create it again with files
-                    // missing.
-                    DurableFile.createDirectories(discarded);
-                    DurableFile.commit(discarded.resolve(name), new byte[0]);
-                    remove(name);
-                }
-            }
+            discardAll(_ -> true);
         } catch (IOException e) {
-            LOG.warn("Cannot remove an old snapshot from {}. The next backup tries again", root, e);
+            LOG.warn("Cannot look for old snapshots in {}. The next backup tries again", root, e);
         }
     }
 
-    /** Removes a part if it exists. */
-    synchronized void remove(String name) throws IOException {
-        if (Files.exists(root.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
-            DurableFile.createDirectories(trash);
-            Files.move(root.resolve(name), trash.resolve(UUID.randomUUID().toString()), StandardCopyOption.ATOMIC_MOVE);
-            DurableFile.forceDirectory(root);
-        }
-        for (Path removed : FileTree.list(trash)) {
+    private void discardAll(Predicate<String> isOld) throws IOException {
+        List<String> old = leftovers.sweep(root).stream()
+                .map(part -> String.valueOf(part.getFileName()))
+                .filter(SnapshotAttempts::isName)
+                .filter(isOld)
+                .toList();
+        distrusted.addAll(old);
+        hasListed = true;
+        for (String name : old) {
             try {
-                FileTree.delete(removed);
-            } catch (IOException e) {
-                LOG.warn("Cannot delete the old snapshot {}. The next backup tries again", removed, e);
+                if (!published().contains(name)) {
+                    discard(name);
+                }
+            } catch (IOException e) { // A restore may still need the part.
+                leftovers.report(root.resolve(name), e);
             }
+        }
+    }
+
+    /** Removes a part if it exists. What stays is one of the {@link #leftovers}. */
+    synchronized void discard(String name) {
+        try {
+            remove(name);
+        } catch (IOException e) {
+            leftovers.report(root.resolve(name), e);
+        }
+    }
+
+    /** Frees the name of a part. The new name is one that no backup asks for, and that the next process removes after a crash. */
+    private void remove(String name) throws IOException {
+        if (Files.exists(root.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+            Path unused = root.resolve(SnapshotAttempts.unusedName());
+            Files.move(root.resolve(name), unused, StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.forceDirectory(root);
+            leftovers.delete(unused);
         }
     }
 
