@@ -256,8 +256,11 @@ class ClusterBackupTest {
         node("n3").reachable = false;
         String job = jobIdOf(node("n1").post("/backup?wait=0", backupRequest("b1")));
         Awaitility.await()
-                .until(() ->
-                        node("n1").job(job).object("progress").string("phase").equals("table upper"));
+                .until(() -> node("n1")
+                        .job(job)
+                        .object("progress")
+                        .string("phase")
+                        .equals("table upper: no answer from member n3"));
         cluster.leaders.put(2, "n1");
         Awaitility.await().until(() -> {
             cluster.clock.jump(Duration.ofDays(-1));

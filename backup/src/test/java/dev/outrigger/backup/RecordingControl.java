@@ -12,6 +12,7 @@ public class RecordingControl implements JobControl {
     private final JobStoppedException stopException; // one instance for all threads, as some hosts do it
 
     private final List<String> messages = new ArrayList<>(); // guarded by this
+    private final List<String> renamedPhases = new ArrayList<>(); // guarded by this
     private long bytes; // guarded by this
     private int shards; // guarded by this
     private int checks; // guarded by this
@@ -30,6 +31,15 @@ public class RecordingControl implements JobControl {
     @Override
     public synchronized void phase(String name, long totalBytes, int totalShards) {
         messages.add(name + ": " + totalBytes + " bytes, " + totalShards + " shards");
+    }
+
+    @Override
+    public synchronized void continuePhase(String name, long moreBytes, int moreShards) {
+        renamedPhases.add(name);
+    }
+
+    public synchronized List<String> renamedPhases() {
+        return List.copyOf(renamedPhases);
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.assertj.core.api.ThrowingConsumer;
 import org.awaitility.Awaitility;
 
 /** Three members around an engine whose data is one text, and which refuses a snapshot without its empty directory. Backups are in memory. */
@@ -42,6 +43,11 @@ final class SnapshotCluster implements AutoCloseable {
 
     /** The member that misses the next snapshot. */
     volatile String absent = "";
+
+    /** Runs at the beginning and at the end of each snapshot. */
+    volatile ThrowingConsumer<String> beforeSnapshot = _ -> {};
+
+    volatile ThrowingConsumer<String> afterSnapshot = _ -> {};
 
     private final Path directory;
     private final UnaryOperator<BackupsBuilder> settings;
@@ -73,6 +79,7 @@ final class SnapshotCluster implements AutoCloseable {
 
         @Override
         public void takeSnapshot(String name) throws IOException {
+            beforeSnapshot.accept(name);
             for (String member : NAMES) {
                 if (!member.equals(absent)) {
                     Path part = snapshots(member).resolve(name);
@@ -82,6 +89,7 @@ final class SnapshotCluster implements AutoCloseable {
             }
             absent = "";
             taken.add(name);
+            afterSnapshot.accept(name);
         }
 
         @Override

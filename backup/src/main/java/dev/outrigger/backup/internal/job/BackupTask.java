@@ -114,7 +114,12 @@ public final class BackupTask extends JobAttempt {
     private BackupOutcome withLeftovers(BackupOutcome outcome, CrossAttemptState snapshots) {
         BackupOutcome closed =
                 snapshots.space().closeWarning().map(outcome::withWarning).orElse(outcome);
-        return services.leftoverWarning().map(closed::withWarning).orElse(closed);
+        return services.leftoverWarning()
+                // A coordinator that has written shards has reported the same as a member.
+                .filter(own -> closed.warnings().stream()
+                        .noneMatch(known -> known.text().endsWith(own)))
+                .map(closed::withWarning)
+                .orElse(closed);
     }
 
     private BackupOutcome write(CrossAttemptState snapshots) throws IOException, RejectedRequestException, TaskFailure {

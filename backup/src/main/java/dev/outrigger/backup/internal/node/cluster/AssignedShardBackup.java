@@ -132,7 +132,14 @@ public final class AssignedShardBackup {
         led.forEach(shard -> notLed.remove(shard.description().id()));
         archive(led, takenAt, listed);
         return new ShardBackupResult(
-                snapshot.description(), written(), List.copyOf(notLed), true, statistics, explanations);
+                snapshot.description(),
+                written(),
+                List.copyOf(notLed),
+                true,
+                statistics,
+                explanations,
+                Optional.of(request.snapshot().name()),
+                List.of());
     }
 
     /** Returns the shards that are at the location, also after a failure. */

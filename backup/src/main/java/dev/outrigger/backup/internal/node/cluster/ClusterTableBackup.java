@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
 import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
@@ -22,12 +23,14 @@ import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.log.Log;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +79,9 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
 
     /** When the cut was begun, if there is one. The members open their parts only later. */
     private Optional<Instant> cutAt = Optional.empty();
+
+    /** The member that the phase of the job names. */
+    private Optional<NodeAddress> awaited = Optional.empty();
 
     /** What was reported as transferred. */
     private long reportedBytes;
@@ -162,12 +168,47 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
                 throw new MemberFailedException(Sentences.join(
                         "None of " + MAX_CUTS + " snapshots of the cluster could be backed up whole", setback.get()));
             }
-            attempt.control()
-                    .log(Sentences.join("Table " + table + " needs a new snapshot of the cluster", setback.get()));
+            String notice = Sentences.join("Table " + table + " needs a new snapshot of the cluster", setback.get());
+            LOG.warn("Backup {}: {}", attempt.request().id(), notice);
+            attempt.control().log(notice);
             for (int i = 0; i < PAUSES_BETWEEN_CUTS; i++) {
                 attempt.control().throwIfStopped();
                 members.pause();
             }
+            writer.awaitMembers();
+        }
+    }
+
+    /** Waits until the leaders of all shards answer. An engine may take a cut without a member, and such a cut is of no use. */
+    private void awaitMembers() throws InterruptedException, MemberFailedException {
+        Instant deadline = members.now().plus(members.memberTimeout());
+        Set<NodeAddress> prepared = new HashSet<>();
+        while (true) {
+            attempt.control().throwIfStopped();
+            List<NodeAddress> leaders = shards.stream()
+                    .flatMap(shard -> members.leader(table, shard).stream())
+                    .distinct()
+                    .filter(leader -> !prepared.contains(leader))
+                    .toList();
+            leaders.stream().filter(members::prepareCut).forEach(prepared::add);
+            awaits(leaders.stream().filter(leader -> !prepared.contains(leader)).min(Comparator.naturalOrder()));
+            if (awaited.isEmpty()) {
+                return;
+            }
+            if (!members.now().isBefore(deadline)) {
+                throw new MemberFailedException(ShardAssignments.describe(awaited.get(), ShardAssignments.SILENT));
+            }
+            members.pause();
+        }
+    }
+
+    @Override
+    public void awaits(Optional<NodeAddress> member) {
+        if (!member.equals(awaited)) {
+            awaited = member;
+            String reason = member.map(silent -> ": no answer from member " + silent.value())
+                    .orElse("");
+            attempt.control().continuePhase("table " + table + reason, 0, 0);
         }
     }
 
@@ -266,7 +307,10 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
 
     /** Accepts shards only if the location has what the member has written. */
     @Override
-    public boolean accept(ShardBackupRequest request, ShardBackupResult result) throws IOException {
+    public boolean accept(ShardBackupRequest request, ShardBackupResult result)
+            throws IOException, MemberFailedException {
+        requireCut(request, result);
+        result.warnings().forEach(warning -> attempt.warn(BackupWarning.of(warning)));
         result.statistics().forEach(attempt.snapshots()::count);
         result.explanations().forEach(attempt.control()::log);
         List<Optional<StoredObject>> found = backup.find(
@@ -287,6 +331,18 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
             attempt.control().shardDone();
         }
         return true;
+    }
+
+    /** A member of 0.7.0 ignores the cut, and takes a snapshot of its own. */
+    private static void requireCut(ShardBackupRequest request, ShardBackupResult result) throws MemberFailedException {
+        boolean isOfCut =
+                result.snapshot().equals(Optional.of(request.snapshot().name()));
+        if (request.isOneCut() && !isOfCut && !result.shards().isEmpty()) {
+            throw new MemberFailedException(
+                    "Member " + result.shards().getFirst().entry().node()
+                            + " has not confirmed that its shards are from the snapshot of the whole cluster, as a member with Outrigger 0.7.0 cannot."
+                            + " Upgrade that member, and repeat the request.");
+        }
     }
 
     /** Reports the progress of all members as that of this job: the size of the finished shards, and the progress of the others. */

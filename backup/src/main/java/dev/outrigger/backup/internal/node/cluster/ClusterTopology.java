@@ -169,8 +169,13 @@ public final class ClusterTopology implements Topology {
     public List<Route> routes(JobResponse jobResponse, SidecarContext sidecar) {
         members.adminPrefix(sidecar.adminPrefix());
         replacementQuery.adminPrefix(sidecar.adminPrefix());
-        return ShardBackupRoutes.of(
-                () -> EncryptionQuery.answer(wantsEncryption(), services.queue()), shardHandler, jobResponse, sidecar);
+        return List.of(
+                ShardBackupRoutes.of(
+                        () -> EncryptionQuery.answer(wantsEncryption(), services.queue()),
+                        shardHandler,
+                        jobResponse,
+                        sidecar),
+                ShardBackupRoutes.prepareCut(services.backup().source(), sidecar));
     }
 
     /** Also true if only the sidecar was given recipients, so that the other members write no unencrypted backup in that case either. */

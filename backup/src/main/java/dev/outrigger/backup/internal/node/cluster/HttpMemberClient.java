@@ -231,11 +231,20 @@ public final class HttpMemberClient implements MemberClient {
         }
     }
 
+    /** The coordinator's own source makes room when it takes the cut. */
+    @Override
+    public boolean prepareCut(NodeAddress member) {
+        return answers(member, ShardBackupRoutes.PREPARE_CUT, "{}".getBytes(UTF_8));
+    }
+
     /** Tells whether the sidecar of a member answers. A proxy in front of a stopped one answers with a status of 500 or above. */
     boolean answers(NodeAddress member) {
+        return answers(member, "/jobs?limit=1", new byte[0]);
+    }
+
+    private boolean answers(NodeAddress member, String path, byte[] body) {
         try {
-            return member.equals(placement.self())
-                    || send(member, "/jobs?limit=1", new byte[0]).status() < 500;
+            return member.equals(placement.self()) || send(member, path, body).status() < 500;
         } catch (IOException | RuntimeException e) { // The host's supplier of the token may fail.
             LOG.debug("Member {} did not respond", member, e);
             return false;

@@ -58,6 +58,15 @@ public interface MemberClient {
      */
     List<MemberEncryption> encryption(BackupRequest request) throws IOException;
 
+    /**
+     * Lets a member remove what earlier cuts have left, since its disk may have room for only one.
+     *
+     * @return whether the member has answered. The default asks nobody
+     */
+    default boolean prepareCut(NodeAddress member) {
+        return true;
+    }
+
     /** Cancels a job, if its member can be reached. */
     void cancel(NodeAddress member, String job);
 

@@ -79,6 +79,8 @@ final class MemberTestRestore {
                     List.copyOf(notLed),
                     opened,
                     BackupStatistic.zeros(),
+                    List.of(),
+                    Optional.empty(),
                     List.of());
         } catch (JobStoppedException e) {
             if (e.reason() != JobStoppedException.Reason.RESTORING) {

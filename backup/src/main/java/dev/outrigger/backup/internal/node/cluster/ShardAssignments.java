@@ -42,7 +42,7 @@ final class ShardAssignments {
     /** Leaves room for the sentences that the coordinator puts before it, so that the error of the job needs no further cut. */
     private static final int MAX_REASON_CHARS = 700;
 
-    private static final String SILENT =
+    static final String SILENT =
             "Its sidecar has not answered in time. Check that the member is running and can be reached.";
 
     private static final String OTHER_FILES =
@@ -95,6 +95,7 @@ final class ShardAssignments {
 
         private Optional<String> jobId = Optional.empty();
         private String whySilent = SILENT;
+        private boolean isSilent;
         private Instant lastResponseAt;
         private Instant lastRenewedAt;
         private MemberClient.Running progress = new MemberClient.Running();
@@ -150,6 +151,13 @@ final class ShardAssignments {
                 .findFirst();
     }
 
+    private Optional<NodeAddress> silentMember() {
+        return assignments.stream()
+                .filter(assignment -> assignment.isSilent)
+                .map(assignment -> assignment.member)
+                .findFirst();
+    }
+
     private void requireLeaderInTime() throws MemberFailedException {
         Instant latest = members.now().minus(members.leaderDeadline());
         for (Map.Entry<Integer, Instant> entry : unassigned.entrySet()) {
@@ -177,7 +185,10 @@ final class ShardAssignments {
         ShardBackupRequest request(List<Integer> shards, boolean again) throws IOException;
 
         /** Receives the result of a request. Returns false if it cannot be used, so that the shards are assigned again. */
-        boolean accept(ShardBackupRequest request, ShardBackupResult result) throws IOException;
+        boolean accept(ShardBackupRequest request, ShardBackupResult result) throws IOException, MemberFailedException;
+
+        /** Receives a member that has not answered the last request to it; empty if all have. */
+        default void awaits(Optional<NodeAddress> member) {}
 
         /** Receives the progress of the requests that run. */
         default void progress(MemberClient.Running running) {}
@@ -225,6 +236,7 @@ final class ShardAssignments {
                 }
                 assign(work);
                 work.progress(progress());
+                work.awaits(silentMember());
                 waitingMember()
                         .ifPresentOrElse(
                                 member -> control.waiting("The store of backups is unavailable or slow for member "
@@ -310,9 +322,11 @@ final class ShardAssignments {
     private void renew(Assignment assignment) throws MemberFailedException {
         try {
             assignment.jobId = Optional.of(members.submit(assignment.member, assignment.request));
+            assignment.isSilent = false;
             assignment.lastResponseAt = members.now();
             assignment.lastRenewedAt = assignment.lastResponseAt;
         } catch (IOException e) {
+            assignment.isSilent = true;
             assignment.whySilent = whySilent(e);
             LOG.debug(
                     "Member {} did not accept shards {} of {}",
@@ -344,12 +358,14 @@ final class ShardAssignments {
             try {
                 MemberClient.Progress progress =
                         members.poll(assignment.member, assignment.request, assignment.jobId.get());
+                assignment.isSilent = false;
                 assignment.lastResponseAt = members.now();
                 if (assignment.progress.waits()) {
                     waitedAt = assignment.lastResponseAt;
                 }
                 return checkEnded(assignment, progress);
             } catch (IOException e) {
+                assignment.isSilent = true;
                 assignment.whySilent = whySilent(e);
                 LOG.debug("Member {} did not respond", assignment.member, e);
             }

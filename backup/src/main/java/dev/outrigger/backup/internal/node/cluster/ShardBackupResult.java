@@ -26,6 +26,8 @@ import java.util.function.UnaryOperator;
  * @param opened false if the shards were tested, but the host cannot open them beside the live ones
  * @param statistics what the member has counted for this request
  * @param explanations why the member has read shards in full, as lines for the log of the coordinator's job
+ * @param snapshot the name of the attempt for which the member has asked its source; empty from a member of 0.7.0, which ignores attempts
+ * @param warnings for the result of the backup
  */
 public record ShardBackupResult(
         TableDescription table,
@@ -33,18 +35,21 @@ public record ShardBackupResult(
         List<Integer> notLed,
         boolean opened,
         Map<BackupStatistic, Long> statistics,
-        List<String> explanations) {
+        List<String> explanations,
+        Optional<String> snapshot,
+        List<String> warnings) {
 
     public ShardBackupResult {
         shards = List.copyOf(shards);
         notLed = List.copyOf(notLed);
         statistics = Map.copyOf(statistics);
         explanations = List.copyOf(explanations);
+        warnings = List.copyOf(warnings);
     }
 
     /** Creates a result for which none of the host's files was read. */
     public ShardBackupResult(TableDescription table, List<WrittenShard> shards, List<Integer> notLed) {
-        this(table, shards, notLed, true, BackupStatistic.zeros(), List.of());
+        this(table, shards, notLed, true, BackupStatistic.zeros(), List.of(), Optional.empty(), List.of());
     }
 
     public void writeTo(JsonWriter json) {
@@ -58,7 +63,8 @@ public record ShardBackupResult(
                 .numbers("not_led", notLed)
                 .field("opened", opened);
         BackupStatistic.write(json, statistics);
-        json.strings("explanations", explanations);
+        json.strings("explanations", explanations).strings("warnings", warnings);
+        snapshot.ifPresent(name -> json.field("snapshot", name));
     }
 
     private static void write(JsonWriter json, WrittenShard shard) {
@@ -106,7 +112,9 @@ public record ShardBackupResult(
                     notLed,
                     json.optionalBoolean("opened").orElse(true),
                     statistics,
-                    json.optionalStrings("explanations").orElse(List.of()));
+                    json.optionalStrings("explanations").orElse(List.of()),
+                    json.optionalString("snapshot"),
+                    json.optionalStrings("warnings").orElse(List.of()));
         } catch (JsonFormatException | ArithmeticException | DateTimeException e) {
             throw new IllegalArgumentException("report: " + e.getMessage(), e);
         }
@@ -139,7 +147,11 @@ public record ShardBackupResult(
                 .map(shard -> new WrittenShard(
                         change.apply(shard.entry()), shard.description(), shard.stored(), shard.snapshotAt()))
                 .toList();
-        return new ShardBackupResult(table, changed, notLed, opened, statistics, explanations);
+        return new ShardBackupResult(table, changed, notLed, opened, statistics, explanations, snapshot, warnings);
+    }
+
+    ShardBackupResult withWarnings(List<String> all) {
+        return new ShardBackupResult(table, shards, notLed, opened, statistics, explanations, snapshot, all);
     }
 
     /**

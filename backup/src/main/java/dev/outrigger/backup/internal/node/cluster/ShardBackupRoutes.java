@@ -1,10 +1,12 @@
 package dev.outrigger.backup.internal.node.cluster;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.node.cluster.engine.EngineSource;
 import dev.outrigger.backup.internal.node.http.BackupRequestBody;
 import dev.outrigger.backup.internal.node.http.BackupRoutes;
 import dev.outrigger.backup.internal.node.http.ErrorMapping;
 import dev.outrigger.backup.internal.node.http.JobResponse;
+import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.Request;
@@ -12,15 +14,15 @@ import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonSchema;
+import dev.outrigger.json.JsonWriter;
 import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.task.Task;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.Supplier;
 
 /**
  * Serves {@code POST /backup/shards} below the prefix of the admin API. The coordinator of a backup uses it to request shards from a
- * member.
+ * member. Before it repeats a cut, it calls {@code POST /backup/prepare-cut}.
  */
 final class ShardBackupRoutes {
 
@@ -63,18 +65,35 @@ final class ShardBackupRoutes {
             .error(501, "The store does not support conditional writes.")
             .error(503, "The node is starting or draining.");
 
+    static final String PREPARE_CUT = "/backup/prepare-cut";
+
+    private static final Operation PREPARATION = Operation.of(BackupRoutes.TAG)
+            .details("The coordinator of a cluster backup calls this route before it repeats a snapshot of the whole"
+                    + " cluster, so do not call it yourself. Only a member with ClusterSnapshots has parts to remove.")
+            .responses(200, "The parts are gone, or backup-upkeep names them.", Response.JSON, JsonSchema.object());
+
     private ShardBackupRoutes() {}
 
     /** @param encryption returns the answer to an {@link EncryptionQuery} */
-    static List<Route> of(
+    static Route of(
             Supplier<byte[]> encryption,
             ShardBackupHandler shardHandler,
             JobResponse jobResponse,
             SidecarContext sidecar) {
-        return List.of(Route.writing(Method.POST, sidecar.adminPrefix() + "/backup/shards")
+        return Route.writing(Method.POST, sidecar.adminPrefix() + "/backup/shards")
                 .summary("Writes the shards of a backup that this member leads")
                 .describedBy(OPERATION)
-                .handledBy(ErrorMapping.wrap(request -> submit(request, encryption, shardHandler, jobResponse))));
+                .handledBy(ErrorMapping.wrap(request -> submit(request, encryption, shardHandler, jobResponse)));
+    }
+
+    static Route prepareCut(BackupSource source, SidecarContext sidecar) {
+        return Route.writing(Method.POST, sidecar.adminPrefix() + PREPARE_CUT)
+                .summary("Removes this member's parts of earlier snapshots of the cluster")
+                .describedBy(PREPARATION)
+                .handledBy(_ -> {
+                    EngineSource.discardParts(source);
+                    return Response.json(200, JsonWriter.object(_ -> {}));
+                });
     }
 
     private static Response submit(

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Writes the requested shards of a backup for its coordinator, which can be this member, or tests their restore. There is only one
@@ -121,13 +122,22 @@ public final class ShardTask implements TaskHandler {
         SnapshotSpaceLimit.Share share = space.newShare(() -> {});
         Retries.Condition limit = share.begin(context.task().id(), control);
         try (limit) {
-            return backup.run(share).withEntries(shard -> withReplicas(request.table(), shard));
+            return backup.run(share)
+                    .withEntries(shard -> withReplicas(request.table(), shard))
+                    .withWarnings(warnings(share));
         } catch (Exception e) {
             save(context, request, backup.written());
             throw e;
         } finally {
             share.leave();
         }
+    }
+
+    /** Names what this member cannot remove. Called when the snapshot is closed, since it may be among that. */
+    private List<String> warnings(SnapshotSpaceLimit.Share share) {
+        return Stream.concat(share.closeWarning().stream(), services.leftoverWarning().stream())
+                .map(warning -> "Member " + services.backup().nodeId() + ": " + warning)
+                .toList();
     }
 
     /** Notes who has the shard, so that a member can later tell a lost shard from one that has moved. The backup is good without that. */

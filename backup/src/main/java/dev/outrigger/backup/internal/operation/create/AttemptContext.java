@@ -50,12 +50,12 @@ public record AttemptContext(
         return snapshots.writtenObjects();
     }
 
-    void warn(String text) {
+    public void warn(String text) {
         warn(BackupWarning.of(text));
     }
 
     /** Adds a warning to the result of the job, and logs it once. */
-    void warn(BackupWarning warning) {
+    public void warn(BackupWarning warning) {
         if (snapshots.addWarning(warning)) {
             LOG.info("Backup {}: {}", request.id(), warning.text());
             control.log(warning.text());

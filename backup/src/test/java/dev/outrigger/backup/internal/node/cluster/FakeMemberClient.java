@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Members that write shards on the coordinator's thread when it polls them. Each member is a process that can die. The clock advances when
@@ -51,6 +52,9 @@ final class FakeMemberClient implements MemberClient {
     private Runnable onStep = () -> {};
     private final Map<NodeAddress, Consumer<ShardBackupRequest>> firstRequestHandlers = new HashMap<>();
     private Instant now = Instant.parse("2026-11-21T12:00:00Z");
+
+    /** Changes each result on its way to the coordinator. */
+    UnaryOperator<ShardBackupResult> results = result -> result;
 
     FakeMemberClient(ClusterBackupFixture fixture) {
         this.fixture = fixture;
@@ -87,6 +91,10 @@ final class FakeMemberClient implements MemberClient {
     void kill(NodeAddress member) {
         dead.add(member);
         onDeath.run();
+    }
+
+    void revive(NodeAddress member) {
+        dead.remove(member);
     }
 
     /** Sets what happens when a member has died, such as an election. */
@@ -192,7 +200,7 @@ final class FakeMemberClient implements MemberClient {
                     earlier(job),
                     lastLocks.computeIfAbsent(job.member, any -> new LastReadLock()));
             try {
-                job.progress = new Done(backup.run(SnapshotSpaceLimit.unlimited()));
+                job.progress = new Done(results.apply(backup.run(SnapshotSpaceLimit.unlimited())));
             } finally {
                 job.written = backup.written();
             }
@@ -214,6 +222,11 @@ final class FakeMemberClient implements MemberClient {
     @Override
     public List<MemberEncryption> encryption(BackupRequest request) {
         return List.of();
+    }
+
+    @Override
+    public boolean prepareCut(NodeAddress member) {
+        return !dead.contains(member);
     }
 
     @Override

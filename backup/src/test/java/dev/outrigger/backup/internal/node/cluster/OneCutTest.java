@@ -22,6 +22,7 @@ import dev.outrigger.backup.spi.TableSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.SequenceInputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -219,9 +220,50 @@ class OneCutTest {
     void aMemberThatStaysDownFailsItsTable() throws Exception {
         fixture.members.kill(N3);
         assertThat(backUp().tables().get(1).error().orElseThrow())
-                .startsWith(
-                        "None of 3 snapshots of the cluster could be backed up whole. Member n3 could not do its part.");
+                .startsWith("Member n3 could not do its part. Its sidecar has not answered in time.");
         fixture.assertCompleteWithoutLeftovers("", LOWER);
+        assertThat(cuts).as("one for each table").hasSize(2);
+    }
+
+    @Test
+    void aTableFailsWithItsThirdCut() throws Exception {
+        failingCuts = 3;
+        assertThat(backUp().tables().getFirst().error().orElseThrow())
+                .startsWith("None of 3 snapshots of the cluster could be backed up whole.");
+    }
+
+    @Test
+    void aFurtherCutWaitsForTheMemberThatThePhaseNames() throws Exception {
+        Instant back = fixture.members.now().plusSeconds(60);
+        failingCuts = 1;
+        fixture.members.kill(N2);
+        fixture.members.onPause(() -> {
+            if (fixture.members.now().equals(back)) {
+                assertThat(cuts).hasSize(1);
+                fixture.members.revive(N2);
+            }
+        });
+        backUp();
+        assertOneCutForEachTable("");
+        assertThat(fixture.control.renamedPhases())
+                .containsExactly("table lower: no answer from member n2", "table lower");
+    }
+
+    @Test
+    void thePhaseNamesAMemberThatDoesNotAnswerTheRequestForItsShards() throws Exception {
+        fixture.members.kill(N2);
+        fixture.members.onPause(() -> fixture.members.revive(N2));
+        backUp();
+        assertThat(fixture.control.renamedPhases())
+                .containsExactly("table lower: no answer from member n2", "table lower");
+    }
+
+    @Test
+    void aMemberThatDoesNotConfirmTheCutFailsItsTable() throws Exception {
+        fixture.members.results = result -> new ShardBackupResult(result.table(), result.shards(), result.notLed());
+        assertThat(backUp().tables())
+                .hasSize(2)
+                .allSatisfy(table -> assertThat(table.error().orElseThrow()).contains("Upgrade that member"));
     }
 
     @Test
