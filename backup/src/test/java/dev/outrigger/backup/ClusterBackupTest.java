@@ -259,8 +259,8 @@ class ClusterBackupTest {
                 .until(() -> node("n1")
                         .job(job)
                         .object("progress")
-                        .string("phase")
-                        .equals("table upper: no answer from member n3"));
+                        .optionalString("phase")
+                        .equals(Optional.of("table upper: no answer from member n3")));
         cluster.leaders.put(2, "n1");
         Awaitility.await().until(() -> {
             cluster.clock.jump(Duration.ofDays(-1));
