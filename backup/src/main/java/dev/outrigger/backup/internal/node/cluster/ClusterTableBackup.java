@@ -55,6 +55,8 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
 
     static final int MAX_CUTS = 3;
 
+    private static final int MAX_WARNINGS = 10;
+
     /** About ten seconds, in which the engine can notice that a member has died or returned. */
     private static final int PAUSES_BETWEEN_CUTS = 20;
 
@@ -310,7 +312,10 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
     public boolean accept(ShardBackupRequest request, ShardBackupResult result)
             throws IOException, MemberFailedException {
         requireCut(request, result);
-        result.warnings().forEach(warning -> attempt.warn(BackupWarning.of(warning)));
+        // Each member logs its own. In the result they must leave room for warnings about the data.
+        result.warnings().stream()
+                .limit(Math.max(0, MAX_WARNINGS - attempt.snapshots().warnings().size()))
+                .forEach(warning -> attempt.warn(BackupWarning.of(warning)));
         result.statistics().forEach(attempt.snapshots()::count);
         result.explanations().forEach(attempt.control()::log);
         List<Optional<StoredObject>> found = backup.find(

@@ -258,7 +258,7 @@ public final class CrossAttemptState implements AutoCloseable {
         return warnings.add(warning);
     }
 
-    List<BackupWarning> warnings() {
+    public List<BackupWarning> warnings() {
         return List.copyOf(warnings);
     }
 

@@ -65,7 +65,7 @@ public record EngineSource(SnapshotEngine engine, MemberParts members, PartDirec
         }
         ShardDescription shard =
                 ShardDescription.of(members.ownShard()).withName(members.self().value());
-        return Optional.of(new Part(attempt.name(), PartFiles.list(shard, directory.open(attempt.name())), directory));
+        return Optional.of(new Part(attempt.name(), directory.list(shard, attempt.name()), directory));
     }
 
     private record Part(String name, PartFiles files, PartDirectory directory) implements TableSnapshot {

@@ -112,27 +112,46 @@ public final class EngineTarget implements RestoreTarget {
     /** Records the change before it begins, so that after a crash no member takes what is left for its old table. */
     private void replaceData(RestoreId restore, String name) throws IOException {
         boolean wasChanged = register.read().mayHaveChanged(restore);
-        boolean isChanged = wasChanged;
-        String step = "checkSnapshot";
         try {
             engine.checkSnapshot(name);
-            register.recordChanging(restore, true);
-            step = "dropData";
-            isChanged = true;
+        } catch (Exception e) {
+            throw failure("checkSnapshot", e, wasChanged);
+        }
+        register.recordChanging(restore, true);
+        boolean isChanged;
+        try {
             isChanged = engine.dropData() || wasChanged;
-            step = "restoreSnapshot";
+        } catch (Exception e) {
+            throw failure("dropData", e, true);
+        }
+        try {
             engine.restoreSnapshot(name);
         } catch (Exception e) {
             Interrupts.throwIfInterrupted(e);
-            register.recordChanging(restore, isChanged);
-            throw new TableException(
-                    "The engine has failed in " + step + " (" + e.getClass().getSimpleName()
-                            + "). The log of this member has the error."
-                            + (isChanged
-                                    ? " The old data may be gone, so only a restore makes the members ready again."
-                                    : ""),
-                    e);
+            throw failure("restoreSnapshot", e, isChanged || !recordUnchanged(restore, e));
         }
+    }
+
+    /** Tells whether the record is stored. The plan store may have failed together with the engine, whose error must not be lost. */
+    private boolean recordUnchanged(RestoreId restore, Exception ofEngine) {
+        try {
+            register.recordChanging(restore, false);
+            return true;
+        } catch (IOException | RuntimeException e) {
+            ofEngine.addSuppressed(e);
+            return false;
+        }
+    }
+
+    private static TableException failure(String step, Exception e, boolean isChanged) throws IOException {
+        Interrupts.throwIfInterrupted(e);
+        return new TableException(
+                "The engine has failed in " + step + " (" + e.getClass().getSimpleName()
+                        + "). The log of this member has the error."
+                        + (isChanged
+                                ? " The old data may be gone, so only a restore makes the members ready again."
+                                : ""),
+                e);
     }
 
     private List<String> awaited(EngineRestoreRegister.State state, RestoreId restore) {

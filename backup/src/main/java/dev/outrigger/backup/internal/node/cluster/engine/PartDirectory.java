@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.operation.create.SnapshotAttempts;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget;
+import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.DurableFile;
@@ -71,8 +72,8 @@ public final class PartDirectory {
         return Files.getFileStore(root).getUsableSpace();
     }
 
-    /** Returns a part for a backup, and removes the parts that earlier backups have left. */
-    synchronized Path open(String name) throws IOException {
+    /** Lists a part for a backup, and removes the parts that earlier backups have left. Under the lock, since a part that is being removed looks smaller. */
+    synchronized PartFiles list(ShardDescription shard, String name) throws IOException {
         discardAll(other -> !hasListed || !other.equals(name));
         Path part = root.resolve(name);
         if (!Files.isDirectory(part) || distrusted.contains(name)) {
@@ -81,7 +82,7 @@ public final class PartDirectory {
                             + ". It may have been down or restarted, or another backup has run at the same time. Repeat the request. If that does not help,"
                             + " the application's developer must check snapshotDirectory(), and that takeSnapshot() waits for all members.");
         }
-        return part;
+        return PartFiles.list(shard, part);
     }
 
     /** Removes all parts but those of unfinished restores. No backup reads any of them afterwards. What stays is one of the {@link #leftovers}. */
@@ -104,6 +105,7 @@ public final class PartDirectory {
         for (String name : old) {
             try {
                 if (!published().contains(name)) {
+                    LOG.info("Removing the old snapshot {} from {}", name, root);
                     discard(name);
                 }
             } catch (IOException e) { // A restore may still need the part.
