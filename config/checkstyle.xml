@@ -39,10 +39,10 @@
         <property name="id" value="noStandardStreams"/>
         <property name="files" value="[/\\](examples|netty-http[/\\]agent)[/\\]"/>
     </module>
-    <!-- A node that a test starts in a process of its own prints its port. -->
+    <!-- A program that a test starts in a process of its own prints its port or its result. -->
     <module name="SuppressionSingleFilter">
         <property name="id" value="noStandardStreams"/>
-        <property name="files" value="[/\\](FewDescriptors|UnreadOutput)Test\.java"/>
+        <property name="files" value="[/\\](FewDescriptorsTest|UnreadOutputTest|AwsFilesOfUser)\.java"/>
     </module>
     <module name="SuppressionSingleFilter">
         <property name="checks" value="MissingJavadoc|JavadocMethod"/>

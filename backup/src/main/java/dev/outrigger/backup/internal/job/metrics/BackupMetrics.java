@@ -220,6 +220,14 @@ public final class BackupMetrics {
                 prefix + "_backup_aborted_uploads_total",
                 "Incomplete uploads that were removed.",
                 abortedUploads::sum));
+        families.addAll(cleanupFamilies(prefix));
+        families.addAll(incrementalFamilies(prefix));
+        return MetricsSource.of("backup", families);
+    }
+
+    /** Returns what the last cleanup has found at the locations. */
+    private List<MetricFamily> cleanupFamilies(String prefix) {
+        List<MetricFamily> families = new ArrayList<>();
         families.add(MetricFamily.gauge(
                 prefix + "_backup_orphans",
                 "Backup files that belong to no backup, as of the last cleanup.",
@@ -245,8 +253,7 @@ public final class BackupMetrics {
                 this::groupTotals,
                 BackupMetrics::labels,
                 group -> group.getValue().bytes()));
-        families.addAll(incrementalFamilies(prefix));
-        return MetricsSource.of("backup", families);
+        return families;
     }
 
     private MetricFamily writerStart(String prefix, WriterName writer) {

@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.operation.create.MemberFailedException;
+import dev.outrigger.backup.internal.operation.create.SnapshotAttempts;
 import dev.outrigger.backup.internal.operation.restore.BackupTable;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.spi.RestoreId;
@@ -88,7 +89,9 @@ final class ClusterTestRestore implements ShardAssignments.Work {
                 "",
                 recipients,
                 series,
-                true);
+                true,
+                SnapshotAttempts.next(source.backup()),
+                false);
     }
 
     @Override

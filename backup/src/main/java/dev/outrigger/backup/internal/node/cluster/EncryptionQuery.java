@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.operation.create.BackupReference;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
+import dev.outrigger.backup.internal.operation.create.SnapshotAttempts;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.json.JsonObject;
@@ -57,6 +58,8 @@ final class EncryptionQuery {
                 "",
                 Recipients.NONE,
                 Optional.empty(),
+                false,
+                SnapshotAttempts.next(backup.id()),
                 false);
         return JsonWriter.object(json -> request.write(json.field(FIELD, true)));
     }

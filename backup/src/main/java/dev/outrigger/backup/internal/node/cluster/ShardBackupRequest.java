@@ -73,55 +73,6 @@ public record ShardBackupRequest(
         }
     }
 
-    /** Creates a request that shares its snapshot with no other. */
-    public ShardBackupRequest(
-            String id,
-            BackupId backup,
-            String location,
-            String token,
-            String attemptId,
-            Instant createdAt,
-            TableName table,
-            List<Integer> shards,
-            String suffix,
-            Recipients recipients,
-            Optional<SeriesId> series,
-            boolean testRestore) {
-        this(
-                id,
-                backup,
-                location,
-                token,
-                attemptId,
-                createdAt,
-                table,
-                shards,
-                suffix,
-                recipients,
-                series,
-                testRestore,
-                SnapshotAttempts.of(backup, UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8))),
-                false);
-    }
-
-    ShardBackupRequest withSnapshot(SnapshotAttempt shared, boolean isCut) {
-        return new ShardBackupRequest(
-                id,
-                backup,
-                location,
-                token,
-                attemptId,
-                createdAt,
-                table,
-                shards,
-                suffix,
-                recipients,
-                series,
-                testRestore,
-                shared,
-                isCut);
-    }
-
     private static void requireToken(String name, String value) {
         if (!TOKEN_PATTERN.matcher(value).matches()) {
             throw new IllegalArgumentException(name + ": not usable (expected: " + TOKEN_PATTERN + ")");
@@ -176,9 +127,16 @@ public record ShardBackupRequest(
      * @throws dev.outrigger.json.JsonFormatException if a field is missing or has another type
      */
     public static ShardBackupRequest of(JsonObject json) {
-        ShardBackupRequest request = new ShardBackupRequest(
-                json.string("order_id"),
-                new BackupId(json.string("backup_id")),
+        String id = json.string("order_id");
+        BackupId backup = new BackupId(json.string("backup_id"));
+        // The stored job of an earlier release has no attempt. Each reading of it must give the same one.
+        SnapshotAttempt snapshot = json.optionalString("snapshot")
+                .map(name -> new SnapshotAttempt(backup.clientId(), name))
+                .orElseGet(
+                        () -> SnapshotAttempts.of(backup, UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8))));
+        return new ShardBackupRequest(
+                id,
+                backup,
                 json.string("location"),
                 json.string("token"),
                 json.string("run"),
@@ -188,12 +146,9 @@ public record ShardBackupRequest(
                 json.optionalString("suffix").orElse(""),
                 Recipients.read(json),
                 SeriesId.read(json),
-                json.optionalBoolean("rehearsal").orElse(false));
-        return json.optionalString("snapshot")
-                .map(name -> new SnapshotAttempt(request.backup().clientId(), name))
-                .map(snapshot -> request.withSnapshot(
-                        snapshot, json.optionalBoolean("one_cut").orElse(false)))
-                .orElse(request);
+                json.optionalBoolean("rehearsal").orElse(false),
+                snapshot,
+                json.optionalBoolean("one_cut").orElse(false));
     }
 
     private static Instant instant(String text) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.operation.create.SnapshotAttempts;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
@@ -34,6 +35,8 @@ class AlreadyWrittenShardsTest {
                 "",
                 Recipients.NONE,
                 Optional.empty(),
+                false,
+                SnapshotAttempts.next(new BackupId("b1")),
                 false);
         Task earlier = new Task(
                 new TaskId("t1"),

@@ -25,6 +25,7 @@ import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
+import dev.outrigger.backup.internal.operation.create.SnapshotAttempts;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
@@ -347,6 +348,8 @@ class ClusterTableBackupTest {
                 "",
                 Recipients.NONE,
                 Optional.empty(),
+                false,
+                SnapshotAttempts.next(request.id()),
                 false);
         AssignedShardBackup backup = new AssignedShardBackup(
                 fixture.context(N1),
