@@ -10,11 +10,13 @@ import dev.outrigger.http.Method;
 import dev.outrigger.testing.AgeKey;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -113,6 +115,32 @@ class ClusterSnapshotsTest {
         cluster.refuses = isRefusedByCheck;
         cluster.mustDrop = isRefusedByCheck;
         cluster.failingRestores.set(Integer.MAX_VALUE);
+
+        assertThat(cluster.cancelFailingRestore("monday")).isEqualTo("canceled");
+
+        Awaitility.await().until(() -> cluster.readyMembers() == 3);
+        assertThat(cluster.data).isEqualTo("tuesday");
+    }
+
+    @Test
+    void aLostAnswerOfThePlanStoreDoesNotMakeIntactDataCountAsDropped() throws Exception {
+        start();
+        cluster.backUp("monday");
+        cluster.data = "tuesday";
+        cluster.failingRestores.set(Integer.MAX_VALUE);
+        AtomicReference<Thread> restoring = new AtomicReference<>();
+        cluster.afterCheck = () -> {
+            cluster.afterCheck = () -> {};
+            restoring.set(Thread.currentThread());
+        };
+        cluster.memory.plans().setListener(new StepListener() {
+            @Override
+            public void after(String step) throws IOException {
+                if (step.equals("write plan") && restoring.compareAndSet(Thread.currentThread(), null)) {
+                    throw new SocketTimeoutException("the answer is lost");
+                }
+            }
+        });
 
         assertThat(cluster.cancelFailingRestore("monday")).isEqualTo("canceled");
 

@@ -39,6 +39,7 @@ final class SnapshotCluster implements AutoCloseable {
     volatile boolean rebalances;
     volatile boolean refuses;
     volatile boolean mustDrop;
+    volatile StepListener.IoAction afterCheck = () -> {};
     volatile StepListener.IoAction duringRestore = () -> {};
 
     /** The member that misses the next snapshot. */
@@ -97,6 +98,7 @@ final class SnapshotCluster implements AutoCloseable {
             if (refuses) {
                 throw new IOException("the snapshot is of another version");
             }
+            afterCheck.run();
         }
 
         @Override
@@ -194,8 +196,10 @@ final class SnapshotCluster implements AutoCloseable {
     String cancelFailingRestore(String id) {
         String job = TestNode.jobIdOf(
                 send("n2", Method.POST, "/restore", TestNode.backupRequest(id, "\"restore_mode\":\"overwrite\"")));
-        Awaitility.await()
-                .until(() -> sidecar("n2").statusLines.get("restore").get().contains("(IOException)"));
+        Awaitility.await().until(() -> {
+            memory.clock().advance(Duration.ofSeconds(1)); // An earlier step may fail first.
+            return sidecar("n2").statusLines.get("restore").get().contains("(IOException)");
+        });
         send("n2", Method.POST, "/jobs/" + job + "/cancel", "");
         return Awaitility.await()
                 .until(

@@ -37,7 +37,7 @@ public interface SnapshotEngine {
      * Removes the data of the whole cluster, for an engine that cannot restore over existing data. It must leave the {@link PlanStore} as it is.
      * Once it has removed something, or has thrown, no member is ready until a restore has succeeded.
      *
-     * @return whether anything was removed. The default removes nothing
+     * @return whether anything was removed. Also true if {@link #restoreSnapshot} can fail after it has changed data. The default removes nothing
      * @throws Exception if some data is left; the method is called again
      */
     default boolean dropData() throws Exception {
@@ -48,7 +48,8 @@ public interface SnapshotEngine {
      * Replaces the data of the whole cluster with a snapshot, and returns when that is durable. It must change neither the files of the snapshot nor the
      * {@link PlanStore}. If it throws, or the process ends during the call or right after it, all three steps are repeated.
      *
-     * @throws Exception if the snapshot was not restored. This call must then have left the data unchanged, since the members may serve it again
+     * @throws Exception if the snapshot was not restored. Unless {@link #dropData} has returned true, this call must then have left the data
+     *     unchanged, since the members may serve it again
      */
     void restoreSnapshot(String name) throws Exception;
 

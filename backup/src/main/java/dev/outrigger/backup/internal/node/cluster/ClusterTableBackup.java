@@ -5,7 +5,6 @@ import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
@@ -54,8 +53,6 @@ import java.util.UUID;
 public final class ClusterTableBackup implements ShardAssignments.Work {
 
     static final int MAX_CUTS = 3;
-
-    private static final int MAX_WARNINGS = 10;
 
     /** About ten seconds, in which the engine can notice that a member has died or returned. */
     private static final int PAUSES_BETWEEN_CUTS = 20;
@@ -312,10 +309,7 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
     public boolean accept(ShardBackupRequest request, ShardBackupResult result)
             throws IOException, MemberFailedException {
         requireCut(request, result);
-        // Each member logs its own. In the result they must leave room for warnings about the data.
-        result.warnings().stream()
-                .limit(Math.max(0, MAX_WARNINGS - attempt.snapshots().warnings().size()))
-                .forEach(warning -> attempt.warn(BackupWarning.of(warning)));
+        result.warnings().forEach(attempt::warnOfMember);
         result.statistics().forEach(attempt.snapshots()::count);
         result.explanations().forEach(attempt.control()::log);
         List<Optional<StoredObject>> found = backup.find(

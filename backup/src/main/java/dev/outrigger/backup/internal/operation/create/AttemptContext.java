@@ -57,8 +57,19 @@ public record AttemptContext(
     /** Adds a warning to the result of the job, and logs it once. */
     public void warn(BackupWarning warning) {
         if (snapshots.addWarning(warning)) {
-            LOG.info("Backup {}: {}", request.id(), warning.text());
-            control.log(warning.text());
+            log(warning.text());
         }
+    }
+
+    /** Like {@link #warn}, for what a member reports about itself. */
+    public void warnOfMember(String text) {
+        if (snapshots.addMemberWarning(BackupWarning.of(text))) {
+            log(text);
+        }
+    }
+
+    private void log(String warning) {
+        LOG.info("Backup {}: {}", request.id(), warning);
+        control.log(warning);
     }
 }

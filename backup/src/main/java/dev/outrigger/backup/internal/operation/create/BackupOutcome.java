@@ -44,8 +44,9 @@ public record BackupOutcome(
         return outcome().label();
     }
 
+    /** Adds a warning about the whole backup. It comes first, since a result shows only the first warnings. */
     public BackupOutcome withWarning(String text) {
-        List<BackupWarning> all = Stream.concat(warnings.stream(), Stream.of(BackupWarning.of(text)))
+        List<BackupWarning> all = Stream.concat(Stream.of(BackupWarning.of(text)), warnings.stream())
                 .toList();
         return new BackupOutcome(id, tables, all, lockedUntil, increment);
     }

@@ -51,6 +51,7 @@ public final class CrossAttemptState implements AutoCloseable {
     private final LockWriteSchedule lockSchedule = new LockWriteSchedule();
     private final UnusedLockEntries reservedNames = new UnusedLockEntries();
     private final Set<BackupWarning> warnings = new LinkedHashSet<>();
+    private final Set<BackupWarning> memberWarnings = new LinkedHashSet<>();
 
     private final Map<BackupStatistic, Long> statistics = BackupStatistic.zeros();
 
@@ -258,8 +259,14 @@ public final class CrossAttemptState implements AutoCloseable {
         return warnings.add(warning);
     }
 
-    public List<BackupWarning> warnings() {
-        return List.copyOf(warnings);
+    /** Like {@link #addWarning}, for what a member reports about itself. */
+    boolean addMemberWarning(BackupWarning warning) {
+        return memberWarnings.add(warning);
+    }
+
+    /** Those of members come last, since a result shows only the first, and many members must not hide a warning about the data. */
+    List<BackupWarning> warnings() {
+        return Stream.concat(warnings.stream(), memberWarnings.stream()).toList();
     }
 
     /** Returns the open snapshots. */

@@ -117,7 +117,14 @@ public final class EngineTarget implements RestoreTarget {
         } catch (Exception e) {
             throw failure("checkSnapshot", e, wasChanged);
         }
-        register.recordChanging(restore, true);
+        try {
+            register.recordChanging(restore, true);
+        } catch (IOException | RuntimeException e) {
+            if (!wasChanged) { // The write may have been stored all the same.
+                recordUnchanged(restore, e);
+            }
+            throw e;
+        }
         boolean isChanged;
         try {
             isChanged = engine.dropData() || wasChanged;
@@ -132,13 +139,13 @@ public final class EngineTarget implements RestoreTarget {
         }
     }
 
-    /** Tells whether the record is stored. The plan store may have failed together with the engine, whose error must not be lost. */
-    private boolean recordUnchanged(RestoreId restore, Exception ofEngine) {
+    /** Tells whether the record is stored. The plan store may fail too, and the first error must not be lost. */
+    private boolean recordUnchanged(RestoreId restore, Exception first) {
         try {
             register.recordChanging(restore, false);
             return true;
         } catch (IOException | RuntimeException e) {
-            ofEngine.addSuppressed(e);
+            first.addSuppressed(e);
             return false;
         }
     }
