@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javax.xml.stream.XMLStreamException;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.retries.api.AcquireInitialTokenRequest;
@@ -41,8 +42,11 @@ record PatientRetryStrategy(RetryStrategy sdk) implements RetryStrategy {
     private static final BackoffStrategy AFTER_REFUSAL =
             BackoffStrategy.exponentialDelayHalfJitter(Duration.ofMillis(50), Duration.ofSeconds(2));
 
-    /** The SDK tells a strategy nothing about a request. One without a caller is sent at once, and only once. */
-    private static final ScopedValue<Optional<Caller>> CALLER = ScopedValue.newInstance();
+    /**
+     * The SDK tells a strategy nothing about a request. One without a caller is sent at once, and only once. Not a {@code ScopedValue},
+     * since the tests on Windows compile for JDK 24.
+     */
+    private static final ThreadLocal<@Nullable Caller> CALLER = new ThreadLocal<>();
 
     /**
      * @param mustStop see {@link dev.outrigger.backup.store.PatientStore#hurriedBy}
@@ -52,11 +56,11 @@ record PatientRetryStrategy(RetryStrategy sdk) implements RetryStrategy {
 
         /** Runs a call of a client with this strategy. */
         <T> T send(Supplier<T> request) {
-            return ScopedValue.where(CALLER, Optional.of(this)).call(request::get);
+            return callAs(this, request);
         }
 
         private Duration askStore() {
-            return ScopedValue.where(CALLER, Optional.empty()).call(witness::get);
+            return callAs(null, witness);
         }
     }
 
@@ -145,7 +149,17 @@ record PatientRetryStrategy(RetryStrategy sdk) implements RetryStrategy {
     }
 
     private static Optional<Caller> caller() {
-        return CALLER.orElse(Optional.empty());
+        return Optional.ofNullable(CALLER.get());
+    }
+
+    private static <T> T callAs(@Nullable Caller caller, Supplier<T> request) {
+        Caller outer = CALLER.get();
+        CALLER.set(caller);
+        try {
+            return request.get();
+        } finally {
+            CALLER.set(outer);
+        }
     }
 
     @Override
