@@ -35,7 +35,7 @@ public interface SnapshotEngine {
 
     /**
      * Removes the data of the whole cluster, for an engine that cannot restore over existing data. It must leave the {@link PlanStore} as it is.
-     * Once it has removed something, or has thrown, no member is ready until a restore has succeeded.
+     * Once it has returned true, or has thrown, no member is ready until a restore has succeeded.
      *
      * @return whether anything was removed. Also true if {@link #restoreSnapshot} can fail after it has changed data. The default removes nothing
      * @throws Exception if some data is left; the method is called again
