@@ -11,7 +11,6 @@ module dev.outrigger.core {
     exports dev.outrigger.json;
     exports dev.outrigger.metrics;
     exports dev.outrigger.ops;
-    exports dev.outrigger.schema;
     exports dev.outrigger.secrets;
     exports dev.outrigger.settings;
     exports dev.outrigger.shard;

@@ -701,39 +701,6 @@ public final class BackupsBuilder {
         return this;
     }
 
-    /**
-     * Sets how to connect to the object store, from settings of the earlier type.
-     *
-     * @deprecated use {@link #s3(S3Settings)}
-     */
-    @Deprecated
-    public BackupsBuilder s3(dev.outrigger.backup.location.S3Settings settings) {
-        return s3(settings.toSpi());
-    }
-
-    /**
-     * Adds the policy that a deprecated {@link KeepRule} describes.
-     *
-     * @throws IllegalArgumentException in the same cases as {@link #policy}
-     * @deprecated use {@link #policy}
-     */
-    @Deprecated
-    public BackupsBuilder keep(KeepRule rule) {
-        return policy(rule.policy);
-    }
-
-    /**
-     * Makes this node a member of a cluster. Unless a {@link #writer(String) writer} is set, the name of the product
-     * becomes the writer.
-     *
-     * @deprecated use {@link #cluster(ShardPlacement, PeerAccess)}
-     */
-    @Deprecated
-    public BackupsBuilder cluster(ShardPlacement newPlacement, dev.outrigger.backup.peer.PeerAccess newPeers) {
-        hostWriter = hostWriter.or(() -> Optional.of(new WriterName(product.name())));
-        return cluster(newPlacement, newPeers.toSpi());
-    }
-
     RestoreWait.Mode waitMode() {
         return placement.isPresent() ? RestoreWait.Mode.NEVER : waitForRestore;
     }

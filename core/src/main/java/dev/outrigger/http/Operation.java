@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.concurrent.Lazy;
 import dev.outrigger.json.JsonSchema;
-import dev.outrigger.schema.Schema;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -173,46 +172,6 @@ public final class Operation {
      */
     public Operation error(int status, String description) {
         return with(new ResponseSpec(Problem.of(status, description).status(), description, Map.of()));
-    }
-
-    /**
-     * Describes a parameter of the path.
-     *
-     * @deprecated use {@link #path(String, JsonSchema)}
-     */
-    @Deprecated
-    public Operation path(String name, Schema schema) {
-        return path(name, schema.toJsonSchema());
-    }
-
-    /**
-     * Adds a response with a body.
-     *
-     * @deprecated use {@link #responses(int, String, String, JsonSchema)}
-     */
-    @Deprecated
-    public Operation answers(int status, String description, String mediaType, Schema schema) {
-        return responses(status, description, mediaType, schema.toJsonSchema());
-    }
-
-    /**
-     * Adds a response without a body.
-     *
-     * @deprecated use {@link #responses(int, String)}
-     */
-    @Deprecated
-    public Operation answers(int status, String description) {
-        return responses(status, description);
-    }
-
-    /**
-     * Adds an error response.
-     *
-     * @deprecated use {@link #error}
-     */
-    @Deprecated
-    public Operation refuses(int status, String description) {
-        return error(status, description);
     }
 
     private Operation with(ResponseSpec added) {

@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toSet;
 
 import java.io.IOException;
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -111,8 +110,7 @@ final class ApiFacts {
         return Stream.<Member[]>of(type.getConstructors(), type.getMethods(), type.getFields())
                 .flatMap(Stream::of)
                 .filter(member -> member.getDeclaringClass().getName().startsWith("dev.outrigger."))
-                .filter(member -> !member.isSynthetic() && !OF_EACH_OBJECT.contains(member.getName()))
-                .filter(member -> !((AnnotatedElement) member).isAnnotationPresent(Deprecated.class));
+                .filter(member -> !member.isSynthetic() && !OF_EACH_OBJECT.contains(member.getName()));
     }
 
     private static String fact(Class<?> type) {

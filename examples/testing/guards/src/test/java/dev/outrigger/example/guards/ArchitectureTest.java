@@ -1,12 +1,10 @@
 package dev.outrigger.example.guards;
 
-import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.properties.CanBeAnnotated.Predicates.annotatedWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -52,12 +50,12 @@ class ArchitectureTest {
 
     /** The layers of the architecture page. A package belongs to the first layer that names it, or else to the model. */
     private enum Layer {
-        FOUNDATION("concurrent..", "file..", "json..", "log..", "schema..", "secrets..", "settings..", "text.."),
+        FOUNDATION("concurrent..", "file..", "json..", "log..", "secrets..", "settings..", "text.."),
         MODEL("ops.internal.."),
         ROUTES("ops.*.."),
         SERVER("netty.."),
         BACKUP_DISK("backup.internal.disk.."),
-        BACKUP_HOST("backup.internal.host..", "backup.[location|peer|spi|store].."),
+        BACKUP_HOST("backup.internal.host..", "backup.[spi|store].."),
         BACKUP_FORMAT("backup.internal.format.."),
         BACKUP_CONTEXT("backup.internal.context..", "backup.directory.."),
         BACKUP_REPOSITORY("backup.internal.repository.."),
@@ -148,8 +146,7 @@ class ArchitectureTest {
 
     /**
      * A package such as {@code health.internal} is the hidden half of {@code health}, so the two count as one. The
-     * server throws {@link SidecarStartException}, which must be in the package that hosts import. A deprecated type
-     * must stay in its package, wherever its successor is.
+     * server throws {@link SidecarStartException}, which must be in the package that hosts import.
      */
     @Test
     void packagesFormNoCycle() {
@@ -170,8 +167,7 @@ class ArchitectureTest {
         holds(slices().assignedFrom(packages)
                 .should()
                 .beFreeOfCycles()
-                .ignoreDependency(resideInAPackage(NETTY), belongToAnyOf(SidecarStartException.class))
-                .ignoreDependency(annotatedWith(Deprecated.class), alwaysTrue()));
+                .ignoreDependency(resideInAPackage(NETTY), belongToAnyOf(SidecarStartException.class)));
     }
 
     /** These packages are the hidden half of {@code metrics} together, so the rule above does not look between them. */

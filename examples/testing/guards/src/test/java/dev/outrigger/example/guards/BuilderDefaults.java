@@ -103,8 +103,7 @@ final class BuilderDefaults {
 
     static Stream<Method> setters(Class<?> type) {
         return Arrays.stream(type.getMethods())
-                .filter(method -> method.getReturnType() == type && !Modifier.isStatic(method.getModifiers()))
-                .filter(method -> !method.isAnnotationPresent(Deprecated.class));
+                .filter(method -> method.getReturnType() == type && !Modifier.isStatic(method.getModifiers()));
     }
 
     static String nameOf(Class<?> type) {

@@ -52,7 +52,7 @@ final class LibrarySources {
                 .orElseThrow();
     }
 
-    /** Returns the top-level types that a host can import, without deprecated ones. */
+    /** Returns the top-level types that a host can import. */
     static List<Class<?>> exportedTypes() throws IOException {
         List<String> packages = new ArrayList<>();
         for (Path descriptor : named("module-info").toList()) {
@@ -66,7 +66,6 @@ final class LibrarySources {
                 types.add(load(file));
             }
         }
-        types.removeIf(type -> type.isAnnotationPresent(Deprecated.class));
         return types;
     }
 
