@@ -106,10 +106,10 @@ groups:
 
       - alert: CheckFailing
         # Among these checks are backup-latest, backup-locations, backup-replacement and backup-upkeep.
-        # backup-tables is only degraded if a restore would fail. It is renamed if the host has a check with its name.
+        # backup-tables is only degraded if a restore would fail.
         expr: >-
           outrigger_health_status{critical="false"} == 0
-          or outrigger_health_status{critical="false", check=~"(outrigger-)?backup-tables(-[0-9]+)?"} < 1
+          or outrigger_health_status{critical="false", check="backup-tables"} < 1
         for: 15m
         labels:
           severity: warning

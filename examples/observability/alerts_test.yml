@@ -330,12 +330,12 @@ tests:
               summary: 'The check backup-state of n1:8080 fails'
               description: 'The node still serves requests. GET /health/checks/backup-state on this node says what is wrong, and what to do.'
               runbook: 'docs/troubleshooting.md#checkfailing'
-  # A restore would fail on two nodes. On the second, the check has been renamed, and a table does not reopen for a while.
+  # A restore would fail on two nodes. On the second, a table does not reopen for a while.
   - interval: 1m
     input_series:
       - series: 'outrigger_health_status{job="db", instance="n1:8080", check="backup-tables", kind="readiness", critical="false"}'
         values: '0.5x20'
-      - series: 'outrigger_health_status{job="db", instance="n2:8080", check="outrigger-backup-tables", kind="readiness", critical="false"}'
+      - series: 'outrigger_health_status{job="db", instance="n2:8080", check="backup-tables", kind="readiness", critical="false"}'
         values: '0.5x5 0x5 0.5x10'
       - series: 'outrigger_health_status{job="db", instance="n3:8080", check="backup-tables", kind="readiness", critical="false"}'
         values: '1x20'
@@ -350,10 +350,10 @@ tests:
               summary: 'The check backup-tables of n1:8080 fails'
               description: 'The node still serves requests. GET /health/checks/backup-tables on this node says what is wrong, and what to do.'
               runbook: 'docs/troubleshooting.md#checkfailing'
-          - exp_labels: {job: 'db', instance: 'n2:8080', check: 'outrigger-backup-tables', kind: 'readiness', critical: 'false', severity: 'warning'}
+          - exp_labels: {job: 'db', instance: 'n2:8080', check: 'backup-tables', kind: 'readiness', critical: 'false', severity: 'warning'}
             exp_annotations:
-              summary: 'The check outrigger-backup-tables of n2:8080 fails'
-              description: 'The node still serves requests. GET /health/checks/outrigger-backup-tables on this node says what is wrong, and what to do.'
+              summary: 'The check backup-tables of n2:8080 fails'
+              description: 'The node still serves requests. GET /health/checks/backup-tables on this node says what is wrong, and what to do.'
               runbook: 'docs/troubleshooting.md#checkfailing'
   # The upkeep of backups has stopped on one node. On the other, a new backup replaces a damaged one after ten minutes.
   - interval: 1m

@@ -41,9 +41,6 @@ module dev.outrigger.core {
             dev.outrigger.netty;
     exports dev.outrigger.metrics.internal to
             dev.outrigger.netty;
-    exports dev.outrigger.naming to
-            dev.outrigger.backup,
-            dev.outrigger.netty;
     exports dev.outrigger.openapi to
             dev.outrigger.netty;
     exports dev.outrigger.ops.admin to

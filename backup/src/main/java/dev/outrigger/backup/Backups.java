@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.FindingSource;
 import dev.outrigger.backup.internal.format.manifest.HostProduct;
@@ -65,10 +66,8 @@ import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.internal.DryRunGuard;
 import dev.outrigger.log.Log;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.ops.Extension;
 import dev.outrigger.ops.Registrar;
-import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.ops.internal.BackupSettings;
 import dev.outrigger.ops.internal.LibraryContext;
 import dev.outrigger.ops.internal.LibraryRegistrar;
@@ -109,9 +108,7 @@ import java.util.stream.Stream;
  * until the node accepts jobs, unless the host {@linkplain BackupsBuilder#startedByHost() starts the jobs itself}. Jobs
  * that were interrupted by the end of the last process continue first.
  *
- * <p>If the host has a check named {@code backup-latest} or {@code backup-locations}, or a route at
- * {@code /replacement} or {@code /retention} below the prefix of the admin API, it keeps them. The library then renames its own check or
- * moves its own route. A warning and {@code GET /api/v1/status} show the new name.
+ * <p>The sidecar does not start if the host uses the name of one of these checks, gates or routes.
  *
  * <p>Safe for use by any thread. Can be installed in one sidecar.
  */
@@ -144,8 +141,8 @@ public final class Backups implements Extension, AutoCloseable {
     /** Whether the startup cleanups and the scheduled jobs have been recorded. */
     private volatile boolean scheduled;
 
-    /** The names that checks and routes have in the sidecar, once it starts. */
-    private volatile LibraryNames names = LibraryNames.unchanged();
+    /** Has the prefixes of the sidecar, once it starts. */
+    private volatile AdminApi adminApi = AdminApi.withoutPrefix();
 
     private final WaitingBackupSnapshots waitingBackups;
     private final BackupService backups;
@@ -201,7 +198,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .clocks(settings.clock, settings.nanoTime)
                 .build();
         this.services =
-                JobServicesFactory.services(settings, stores, jobStores, queue, chosen, this::topology, () -> names);
+                JobServicesFactory.services(settings, stores, jobStores, queue, chosen, this::topology, () -> adminApi);
         this.replacedTables = new ReplacedTableUpkeep(services.restore().setAside());
         this.topology = chosen.create(services, latest);
         this.partialRestore = new PartialRestoreStatus(queue, settings.clock, topology.restores()::membersBehind);
@@ -337,8 +334,8 @@ public final class Backups implements Extension, AutoCloseable {
         sidecarWait.installed();
         BackupMetrics metrics = services.metrics();
         RestoreWarningStatus outlook = new RestoreWarningStatus(this::jobs);
-        new LibraryRegistrar(registrar)
-                .gate(services.restoreGate().gate())
+        LibraryRegistrar library = new LibraryRegistrar(registrar);
+        library.gate(services.restoreGate().gate())
                 .gate(closedTables.gate())
                 .check(ClosedTablesCheck.NAME, ClosedTablesCheck.OPTIONS, replacedTables.before(closedTables))
                 .check(StateDirectoryCheck.NAME, StateDirectoryCheck.OPTIONS, this::checkState)
@@ -356,7 +353,7 @@ public final class Backups implements Extension, AutoCloseable {
                         latest::metric,
                         scheduler.report()::metric))
                 .statusLine(
-                        "note", ReplacementRoutes.statusLine(search::notice, upkeepCheck::areTablesLost, () -> names))
+                        "note", ReplacementRoutes.statusLine(search::notice, upkeepCheck::areTablesLost, () -> adminApi))
                 .statusLine(
                         "backup",
                         new LibraryRegistrar.Line(this::backupLine, scheduler.report()::headline, Optional.empty()))
@@ -367,22 +364,21 @@ public final class Backups implements Extension, AutoCloseable {
                 .statusLine("jobs", () -> UnfinishedJobsText.describe(queue))
                 .whenStarted(startedByHost ? sidecar -> {} : sidecar -> start())
                 .whenDrained(this::close);
-        keysCheck.ifPresent(
-                check -> new LibraryRegistrar(registrar).check(PrivateKeysCheck.NAME, PrivateKeysCheck.OPTIONS, check));
-        waitGate.ifPresent(gate -> new LibraryRegistrar(registrar).gate(gate));
+        keysCheck.ifPresent(check -> library.check(PrivateKeysCheck.NAME, PrivateKeysCheck.OPTIONS, check));
+        waitGate.ifPresent(library::gate);
         if (!startedByHost) {
             // Probes are answered before the start hooks run. A host that starts the jobs may wait for readiness first.
-            new LibraryRegistrar(registrar).gate(jobsGate);
+            library.gate(jobsGate);
         }
     }
 
-    private List<Route> routes(SidecarContext sidecar) {
-        names = LibraryContext.namesIn(sidecar);
-        LibraryContext.watchIn(sidecar, queue.pauses());
+    private List<Route> routes(LibraryContext sidecar) {
+        adminApi = new AdminApi(sidecar.adminPath(""));
+        sidecar.watch(queue.pauses());
         Runnable addThread = () -> sidecar.lane().addSpareThread();
         services.repositories().checks().relieve(addThread, () -> sidecar.lane().removeSpareThread());
         // This cannot wait for a start hook, because requests and the host's own hooks may run earlier.
-        compareSettings(LibraryContext.backupSettingsOf(sidecar));
+        compareSettings(sidecar.backupSettings());
         JobResponse jobs = new JobResponse(queue, sidecar, () -> started);
         RequestDefaults defaults = new RequestDefaults(usualLocations);
         List<Route> routes = new ArrayList<>(BackupRoutes.of(backups, defaults, jobs, sidecar));

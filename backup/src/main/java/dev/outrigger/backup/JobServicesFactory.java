@@ -1,5 +1,6 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.OutageTracker;
@@ -41,7 +42,6 @@ import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonReader;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.task.Task;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -73,13 +73,13 @@ final class JobServicesFactory {
             TaskQueue queue,
             Topology.Factory topology,
             Supplier<Topology> created,
-            Supplier<LibraryNames> names) {
+            Supplier<AdminApi> adminApi) {
         Set<Location> locations = new LinkedHashSet<>(settings.policies.locations());
         locations.addAll(settings.roots);
         LineageTracker tracker = LineageTracker.open(jobStores.lineage(), locations, settings.clock);
         SharedLineage sharedLineage = new SharedLineage(
                 tracker, () -> created.get().otherMembers().ask(), settings.placement.map(any -> jobStores.plans()));
-        BackupContext backup = backupContext(settings, names, sharedLineage.ownership());
+        BackupContext backup = backupContext(settings, adminApi, sharedLineage.ownership());
         BackupMetrics metrics = new BackupMetrics(settings.clock);
         metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
         DamageRecordMigration legacyDamage = new DamageRecordMigration(backup);
@@ -211,7 +211,7 @@ final class JobServicesFactory {
     }
 
     private static BackupContext backupContext(
-            BackupsBuilder settings, Supplier<LibraryNames> names, BackupOwnership ownership) {
+            BackupsBuilder settings, Supplier<AdminApi> adminApi, BackupOwnership ownership) {
         return new BackupContext(
                 settings.nodeId,
                 settings.writer(),
@@ -228,7 +228,7 @@ final class JobServicesFactory {
                         settings.policies::seriesLength,
                         PieceSettings.MAX_PIECE_BYTES,
                         settings.stateDirectory.resolve(JobStateStores.PARTS)),
-                names,
+                adminApi,
                 new KnownFiles(
                         Optional.of(JobStateStores.knownFiles(settings.stateDirectory)), settings.policies::schedule),
                 ownership);

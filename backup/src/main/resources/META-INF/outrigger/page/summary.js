@@ -14,13 +14,12 @@ import { ago, count, dateTime, sentence, until } from './text.js';
 const ALL = '#/backups';
 
 /**
- * Returns what the latest backups say about their restore. It is the detail of a check, whose name may have given way to the host.
+ * Returns what the latest backups say about their restore. It is a detail of the check backup-latest.
  *
  * @type {(state: State) => Element[]}
  */
 export const restoreWarnings = ({ health }) =>
-    Object.values(health?.checks ?? {})
-        .flatMap(check => check.details?.restore_warnings ?? [])
+    (health?.checks?.['backup-latest']?.details?.restore_warnings ?? [])
         .map(warning => h('p', { class: 'note restore-warning' }, h('b', {}, 'The latest backup warns: '), sentence(warning)));
 
 /**

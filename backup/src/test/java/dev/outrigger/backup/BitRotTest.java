@@ -11,8 +11,6 @@ import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.http.Method;
-import dev.outrigger.http.Response;
-import dev.outrigger.http.Route;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -150,24 +148,6 @@ class BitRotTest {
             assertThat(Long.parseLong(next.replaceFirst("(?s).*\"read_bytes\":(\\d+).*", "$1")))
                     .as("the table is read in full")
                     .isGreaterThanOrEqualTo(Operator.LARGE.length());
-        }
-    }
-
-    @Test
-    void theAdviceFollowsTheRoutesIfTheHostHasTheirPaths() throws Exception {
-        try (TestCluster cluster = new TestCluster(directory, builder -> builder.policy(POLICY))) {
-            TestCluster.Node member = cluster.node("n3");
-            member.close();
-            member.hostRoutes = Stream.of("/api/v1/changed-files", "/api/v1/changed-files/{id}")
-                    .map(path -> Route.get(path).handledBy(request -> Response.empty(204)))
-                    .toList();
-            findRot(cluster.node("n1"), member.start());
-
-            String advice = awaitStatus(member, HealthStatus.UNHEALTHY).action().orElseThrow();
-            assertThat(advice)
-                    .contains("GET /api/v1/outrigger/changed-files?", "DELETE /api/v1/outrigger/changed-files/upper?");
-            assertThat(TestNode.responseText(member.send(Method.DELETE, removalIn(advice), "")))
-                    .isEqualTo("204 ");
         }
     }
 

@@ -17,14 +17,11 @@ import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Method;
-import dev.outrigger.http.Response;
-import dev.outrigger.http.Route;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,9 +86,7 @@ class ClusterReplacementTest {
             cluster.clock.advance(Duration.ofSeconds(2));
             for (String member : members) {
                 cluster.node(member).sidecar.checks.get("backup-state").check();
-                TestCluster.Node node = cluster.node(member);
-                assertThat(node.get(node.hostRoutes.isEmpty() ? "/replacement" : "/outrigger/replacement"))
-                        .contains(part);
+                assertThat(cluster.node(member).get("/replacement")).contains(part);
             }
         });
     }
@@ -234,42 +229,6 @@ class ClusterReplacementTest {
                 .get("backup-replacement")
                 .check()
                 .status();
-    }
-
-    /** Gives the hosts of some members a route with the path of the library's, from their next start on. Returns its calls. */
-    private AtomicInteger takeThePath(String... members) {
-        AtomicInteger calls = new AtomicInteger();
-        for (String member : members) {
-            cluster.node(member).hostRoutes = List.of(Route.get("/api/v1/replacement")
-                    .handledBy(request -> Response.text(200, "call " + calls.incrementAndGet())));
-        }
-        return calls;
-    }
-
-    @Test
-    void membersFindTheRouteOfEachOtherWhereverItHasMoved() throws Exception {
-        AtomicInteger callsOfTheHost = takeThePath("n2");
-        loseTheDisks("n1", "n2", "n3");
-        backUp("n2", "empty");
-        awaitAnswer("restore its backup real (", "n1", "n2", "n3");
-        String real = "/backups/real?location=" + TEST_LOCATION;
-        assertThat(cluster.node("n1").get(real)).contains("dismissed with DELETE /api/v1/replacement");
-        assertThat(cluster.node("n2").get(real)).contains("dismissed with DELETE /api/v1/outrigger/replacement");
-
-        assertThat(TestNode.responseText(cluster.node("n2").send(Method.DELETE, "/outrigger/replacement", "")))
-                .startsWith("204");
-        awaitAnswer("\"replacement\":null,\"state\":null", "n1", "n3");
-        assertThat(callsOfTheHost).hasValue(0);
-    }
-
-    @Test
-    void aMemberThatDoesNotTellItsPathsIsAskedAtTheOwnOne() throws Exception {
-        AtomicInteger callsOfTheHost = takeThePath("n1", "n2", "n3");
-        loseTheDisks("n1", "n2", "n3");
-        cluster.nodes.values().forEach(node -> node.sidecar.earlierRelease = true);
-
-        awaitAnswer("restore its backup real (", "n1", "n2", "n3");
-        assertThat(callsOfTheHost).hasValue(0);
     }
 
     @ParameterizedTest

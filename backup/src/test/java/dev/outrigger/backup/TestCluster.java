@@ -20,7 +20,6 @@ import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Response;
-import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
@@ -105,7 +104,6 @@ final class TestCluster implements AutoCloseable {
         MemoryStore store = sharedStore.newClient();
         Backups backups;
         TestSidecar sidecar;
-        List<Route> hostRoutes = List.of();
         volatile boolean reachable;
 
         /** How often other members have requested shards from this one, or renewed such a request. */
@@ -136,7 +134,6 @@ final class TestCluster implements AutoCloseable {
                     });
             backups = settings.apply(membership.apply(builder)).open();
             sidecar = new TestSidecar();
-            sidecar.hostRoutes.addAll(hostRoutes);
             backups.install(sidecar);
             sidecar.start();
             reachable = true;

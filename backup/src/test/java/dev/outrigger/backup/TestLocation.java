@@ -3,6 +3,7 @@ package dev.outrigger.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.JobControl;
@@ -39,7 +40,6 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoredObject;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.testing.Seeds;
 import java.io.IOException;
 import java.io.InputStream;
@@ -177,7 +177,7 @@ public final class TestLocation {
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
                 pieces,
-                LibraryNames::unchanged,
+                AdminApi::withoutPrefix,
                 new KnownFiles(),
                 BackupOwnership.OF_ALL);
     }

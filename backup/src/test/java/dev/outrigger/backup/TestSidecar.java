@@ -11,12 +11,9 @@ import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
-import dev.outrigger.http.internal.RouteClashResolver;
 import dev.outrigger.http.internal.RouteTable;
 import dev.outrigger.http.internal.RouteTable.RouteMatch;
-import dev.outrigger.json.JsonWriter;
 import dev.outrigger.metrics.MetricsSource;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.ops.AuditLog;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.ops.LaneExecutor;
@@ -48,8 +45,6 @@ final class TestSidecar implements Registrar, LibraryContext {
     final List<MetricsSource> sources = new ArrayList<>();
     final Map<String, Supplier<String>> statusLines = new HashMap<>();
     final AtomicInteger spareThreads = new AtomicInteger();
-    final List<Route> hostRoutes = new ArrayList<>();
-    private final LibraryNames names = new LibraryNames(adminPrefix());
     private final List<Function<? super SidecarContext, ? extends List<Route>>> routes = new ArrayList<>();
     private final List<StartHook> startHooks = new ArrayList<>();
     private final List<ShutdownHook> shutdownHooks = new ArrayList<>();
@@ -61,9 +56,6 @@ final class TestSidecar implements Registrar, LibraryContext {
 
     /** Gets the pauses of the extension at the start. */
     volatile Consumer<JobPauses> watcher = pauses -> {};
-
-    /** Whether the status does not tell which routes have moved. */
-    volatile boolean earlierRelease;
 
     TestSidecar() {
         this("");
@@ -93,17 +85,8 @@ final class TestSidecar implements Registrar, LibraryContext {
     TestSidecar listen() {
         List<Route> all = new ArrayList<>();
         routes.forEach(extension -> all.addAll(extension.apply(this)));
-        all.add(Route.get("/api/v1/status")
-                .handledBy(request -> Response.json(200, JsonWriter.object(this::writeStatus))));
-        all.addAll(hostRoutes);
-        table = RouteTable.of("", RouteClashResolver.resolve(all, hostRoutes, names));
+        table = RouteTable.of("", all);
         return this;
-    }
-
-    private void writeStatus(JsonWriter json) {
-        if (!earlierRelease) {
-            names.write(json);
-        }
     }
 
     TestSidecar start() {
@@ -198,11 +181,6 @@ final class TestSidecar implements Registrar, LibraryContext {
     public Registrar whenDrained(ShutdownHook work) {
         shutdownHooks.add(work);
         return this;
-    }
-
-    @Override
-    public LibraryNames names() {
-        return names;
     }
 
     @Override

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * The event loop that runs the handlers of {@link dev.outrigger.http.Lane#LOOP}: one thread, which also runs the tasks
- * that are submitted here. Implemented by the transport.
+ * that are submitted here.
  */
 public interface EventLoopScheduler {
 

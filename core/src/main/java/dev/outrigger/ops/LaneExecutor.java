@@ -3,7 +3,7 @@ package dev.outrigger.ops;
 import java.util.concurrent.Executor;
 
 /**
- * Runs tasks of accepted requests on a lane. Implemented by the transport.
+ * Runs tasks of accepted requests on a lane.
  *
  * <p>A task is rejected only after the lane is closed.
  */

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 /**
  * Registers what a host or an {@link Extension} adds to a sidecar that is being built.
  *
- * <p>The host may use any name that the library has added since release 0.2.0. The library then renames its own check,
- * gate or route, and logs a warning.
+ * <p>The names of the library's checks, gates, routes and status lines are taken while the node has their feature. A
+ * sidecar does not start if the host uses one of them too.
  *
  * <p>Each method checks its arguments at once. Not thread-safe. Has no effect after the sidecar is built.
  */
@@ -57,13 +57,13 @@ public interface Registrar {
 
     /**
      * Adds a line to the text of {@code GET /?verbose}. Callers without read permission do not see it. If the host
-     * adds two lines with the same name, the later one replaces the earlier. The same holds if the host uses the name
-     * of the library's line {@code backup} or {@code jobs}. If it uses the name of any other line of the library, that
-     * line becomes {@code outrigger-NAME}.
+     * adds two lines with the same name, the later one replaces the earlier.
      *
      * @param name one short word before the line
      * @param line called for each request on the event loop; must not block. While it returns an empty text, the line
      *     is left out
+     * @throws IllegalArgumentException if the library has a line with this name: {@code sidecar}, and with backups
+     *     {@code backup}, {@code jobs}, {@code note} and {@code restore}
      */
     Registrar statusLine(String name, Supplier<String> line);
 

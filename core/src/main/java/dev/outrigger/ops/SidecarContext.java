@@ -5,7 +5,7 @@ import dev.outrigger.health.Lifecycle;
 import java.util.Optional;
 
 /**
- * The sidecar as an {@link Extension} sees it, after all settings are known. Implemented by the transport.
+ * The sidecar as an {@link Extension} sees it, after all settings are known. The host does not implement it.
  *
  * <p>Safe for use by any thread until the sidecar is closed. The settings never change.
  */

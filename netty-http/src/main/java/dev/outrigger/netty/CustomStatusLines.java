@@ -4,9 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.health.internal.HostCalls;
 import dev.outrigger.health.internal.LastAnswer;
-import dev.outrigger.naming.LibraryNames;
-import dev.outrigger.naming.NameKind;
-import dev.outrigger.naming.Namespace;
 import dev.outrigger.ops.internal.LibraryRegistrar;
 import dev.outrigger.version.OutriggerVersion;
 import java.util.LinkedHashMap;
@@ -17,18 +14,27 @@ import java.util.function.Supplier;
 /** The lines that the host and extensions add to {@code GET /?verbose}. Used by one thread. */
 final class CustomStatusLines {
 
-    private final Namespace<Supplier<String>> lines = new Namespace<>(NameKind.LINE);
+    private final Map<String, Supplier<String>> lines = new LinkedHashMap<>();
 
-    /** Adds a line. It replaces an earlier one with the same name, unless one of the two gives way. */
+    /**
+     * Adds a line. It replaces an earlier one with the same name.
+     *
+     * @throws IllegalArgumentException if one of the two is the library's, and the other is the host's
+     */
     void put(String name, Supplier<String> line) {
-        lines.put(name, line instanceof LibraryRegistrar.Line, line);
+        Supplier<String> earlier = lines.getOrDefault(name, line);
+        if (earlier instanceof LibraryRegistrar.Line != line instanceof LibraryRegistrar.Line) {
+            throw new IllegalArgumentException("The node has two status lines named '" + name
+                    + "', of which one is Outrigger's. Give yours another name.");
+        }
+        lines.put(name, line);
     }
 
-    /** Returns the lines by the names that are in effect. The last one tells the version of the library. */
-    Map<String, Supplier<String>> resolve(LibraryNames names, HostCalls calls, LongSupplier nanoTime) {
+    /** Returns the lines by their names. The last one tells the version of the library. */
+    Map<String, Supplier<String>> resolve(HostCalls calls, LongSupplier nanoTime) {
         String version = "Outrigger " + OutriggerVersion.get();
         put("sidecar", new LibraryRegistrar.Line(() -> version));
-        Map<String, Supplier<String>> resolved = new LinkedHashMap<>(lines.resolve(names));
+        Map<String, Supplier<String>> resolved = new LinkedHashMap<>(lines);
         resolved.replaceAll((name, line) ->
                 line instanceof LibraryRegistrar.Line ? line : pausable(new LastAnswer<>(calls, nanoTime, line::get)));
         return resolved;

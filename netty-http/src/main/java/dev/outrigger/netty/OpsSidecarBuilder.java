@@ -340,16 +340,14 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: the host has no checks.
      *
-     * <p>The names {@code backup-state}, {@code cluster-up} and {@code tls-certificate} belong to the library if the
-     * node has that feature. If the host uses the name of any other check of the library, the library renames its own
-     * check. For example, {@code backup-latest} then runs as {@code outrigger-backup-latest}, and the log has one
-     * warning.
+     * <p>The name of a check of the library, such as {@code cluster-up} or {@code backup-latest}, is taken if the node
+     * has that feature. This method then throws, or the later call that adds the feature, or {@link #start()}. Begin
+     * no name with {@code outrigger-}, which is kept for further checks of the library.
      *
      * @param name names the check in responses, metrics and logs: 1 to 63 letters, digits or {@code . _ -}, beginning
      *     with a letter or a digit
      * @param options whether a failure makes the node not live or not ready, and how often and how long the check runs
-     * @throws IllegalArgumentException if the name is not allowed, or if it belongs to another check that the library
-     *     cannot rename
+     * @throws IllegalArgumentException if the name is not allowed, or if another check has it
      */
     @Override
     public OpsSidecarBuilder check(String name, CheckOptions options, HealthCheck check) {
@@ -363,14 +361,14 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: the host has no gates.
      *
-     * <p>The name {@code restoring} belongs to the library if the node has backups. If the host uses the name of a gate
-     * that was added in a later release, the library renames its own gate, as it does with a {@linkplain #check check}.
+     * <p>The name of a gate of the library, such as {@code restoring} or {@code maintenance}, is taken if the node has
+     * that feature.
      *
      * <p>A gate belongs to one sidecar. {@link #start()} throws an {@link IllegalArgumentException} if another sidecar
      * has it.
      *
-     * @throws IllegalArgumentException if another gate has the same name and the library cannot rename it, or if the
-     *     gate was not created by {@link ReadinessGate#closed} or {@link ReadinessGate#opened}
+     * @throws IllegalArgumentException if another gate has the same name, or if the gate was not created by
+     *     {@link ReadinessGate#closed} or {@link ReadinessGate#opened}
      */
     @Override
     public OpsSidecarBuilder gate(ReadinessGate gate) {
@@ -622,18 +620,10 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: the host has no routes.
      *
-     * <p>A route that the library has added since release 0.2.0 moves if the host uses its path. For example,
-     * {@code /api/v1/replacement} then moves to {@code /api/v1/outrigger/replacement}, and the log has one warning.
-     *
-     * <p>Older routes of the library and the other routes of the host never move. {@link #start()} throws an
-     * {@link IllegalArgumentException} if one of them has the same method and path as this route, or if both paths
-     * match the same request and neither is more specific. The only routes that can move are those at or below
-     * {@code /admin/maintenance}, {@code /api/v1/replacement}, {@code /api/v1/retention} and
-     * {@code /api/v1/changed-files}.
-     *
-     * <p>A route of the library moves even if the host has only other methods at its path. A more general path of the
-     * host, such as {@code /api/v1/{table}}, moves nothing, and the library's route gets the requests for its exact
-     * path. The status page and other members follow a route that has moved.
+     * <p>{@link #start()} throws an {@link IllegalArgumentException} if another route of the host or of the library has
+     * the same method and path, or if both paths match the same request and neither is more specific. An
+     * {@linkplain #enable optional route} counts only if it is enabled. A more general path of the host, such as
+     * {@code /api/v1/{table}}, is allowed, and the library's routes get the requests for their exact paths.
      */
     @Override
     public OpsSidecarBuilder route(Route route) {
@@ -661,8 +651,6 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>{@link #anonymous}, the list of routes and the OpenAPI document apply to the result. The status page and other
      * members still ask for the usual paths. Later releases add routes, so select routes by their path or access.
-     * If an editor adds a route at the path of such a new route, the library moves its own, as for {@link #route}. An
-     * edited route counts as the library's as long as it keeps its method, path and summary.
      *
      * <p>A route must keep its {@linkplain Route#lane() lane}. A wrapper may call a handler later and on another
      * thread, unless the lane is {@link dev.outrigger.http.Lane#LOOP}.
@@ -763,12 +751,7 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: none is installed.
      *
-     * <p>The names of the host's own extensions count as names of the host. If they clash with a name that
-     * {@code Backups} has added since release 0.2.0, the library changes its own name, as {@link #check} and
-     * {@link #route} describe. The order of the calls does not matter for this.
-     *
-     * @throws IllegalArgumentException if the extension adds a check or a gate whose name is taken, and the library can
-     *     rename neither of the two
+     * @throws IllegalArgumentException if the extension adds a check, a gate or a status line whose name is taken
      */
     public OpsSidecarBuilder install(Extension extension) {
         extension.install(this);

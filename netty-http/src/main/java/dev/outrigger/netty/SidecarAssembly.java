@@ -15,7 +15,6 @@ import dev.outrigger.http.Method;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.internal.DryRunGuard;
 import dev.outrigger.http.internal.LazyHandler;
-import dev.outrigger.http.internal.RouteClashResolver;
 import dev.outrigger.http.internal.RouteTable;
 import dev.outrigger.log.LogQueue;
 import dev.outrigger.metrics.MetricFamily;
@@ -24,7 +23,6 @@ import dev.outrigger.metrics.internal.HostSource;
 import dev.outrigger.metrics.internal.MetricsCollector;
 import dev.outrigger.metrics.internal.RequestMetrics;
 import dev.outrigger.metrics.internal.StorageMetrics;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.netty.internal.dispatch.EndpointTable;
 import dev.outrigger.netty.internal.http1.RequestIds;
 import dev.outrigger.netty.internal.server.AuditBacklog;
@@ -89,7 +87,6 @@ final class SidecarAssembly {
     static final Duration FILE_INTERVAL = Duration.ofSeconds(5);
 
     private final SidecarConfig config;
-    private final LibraryNames names;
     private final HealthMonitor monitor;
     private final ListenerStart listenerStart;
     private final NettyScheduler scheduler;
@@ -107,13 +104,8 @@ final class SidecarAssembly {
     private final AtomicReference<ClientTable> clients = new AtomicReference<>(new ClientTable(List.of()));
 
     private SidecarAssembly(
-            SidecarConfig config,
-            LibraryNames names,
-            HealthMonitor monitor,
-            ListenerStart start,
-            List<OpenListener> listeners) {
+            SidecarConfig config, HealthMonitor monitor, ListenerStart start, List<OpenListener> listeners) {
         this.config = config;
-        this.names = names;
         this.monitor = monitor;
         this.listenerStart = start;
         this.scheduler = new NettyScheduler(start::eventLoop);
@@ -138,14 +130,12 @@ final class SidecarAssembly {
         OpsSidecar sidecar;
         ListenerStart start = ListenerStart.of(config.eventLoops);
         try {
-            LibraryNames names = new LibraryNames(config.pathPrefix, config.adminPrefix);
             HealthMonitor monitor = config.health
                     .shardRule(config.shardRule())
                     .singleNode(config.isSingleNode())
-                    .names(names)
                     .build();
             try {
-                sidecar = new SidecarAssembly(config, names, monitor, start, listeners).start();
+                sidecar = new SidecarAssembly(config, monitor, start, listeners).start();
             } catch (RuntimeException | Error e) {
                 monitor.close();
                 throw e;
@@ -170,7 +160,6 @@ final class SidecarAssembly {
                 monitor,
                 scheduler,
                 workerPools.of(Lane.OPS),
-                names,
                 config.backupSettings());
         if (config.certificateCheck.isPresent()) {
             config.certificateCheck
@@ -266,9 +255,8 @@ final class SidecarAssembly {
 
     private RouteTable createRouteTable(
             HealthRoutes health, SidecarContext context, Optional<PreviousRun> previousRun) {
-        List<Route> hostRoutes = new ArrayList<>(config.routes);
-        List<Route> routes = routes(health, context, previousRun, hostRoutes);
-        List<Route> edited = edited(routes, hostRoutes);
+        List<Route> routes = routes(health, context, previousRun);
+        List<Route> edited = edited(routes);
         RouteTable table = RouteTable.of(config.pathPrefix, edited);
         routeTable.set(table);
         if (!config.routeEditors.isEmpty()) {
@@ -277,7 +265,7 @@ final class SidecarAssembly {
         return table;
     }
 
-    private List<Route> edited(List<Route> routes, List<Route> hostRoutes) {
+    private List<Route> edited(List<Route> routes) {
         if (config.routeEditors.isEmpty()) {
             return routes;
         }
@@ -285,15 +273,14 @@ final class SidecarAssembly {
         for (UnaryOperator<List<Route>> editor : config.routeEditors) {
             edited = editor.apply(List.copyOf(edited));
         }
-        List<Route> resolved = new ArrayList<>(RouteClashResolver.resolveEdited(routes, edited, hostRoutes, names));
+        List<Route> sorted = new ArrayList<>(edited);
         // The root route must come first, because the status page uses the first path as the prefix of all paths.
-        resolved.sort(Comparator.comparing(route -> !route.path().toString().equals("/")));
-        return resolved;
+        sorted.sort(Comparator.comparing(route -> !route.path().toString().equals("/")));
+        return sorted;
     }
 
-    /** Returns all routes, and completes {@code hostRoutes}. All others are the library's, and move in a clash unless their names are fixed. */
-    private List<Route> routes(
-            HealthRoutes health, SidecarContext context, Optional<PreviousRun> previousRun, List<Route> hostRoutes) {
+    private List<Route> routes(HealthRoutes health, SidecarContext context, Optional<PreviousRun> previousRun) {
+        List<Route> hostRoutes = new ArrayList<>(config.routes);
         List<Route> extensionRoutes = new ArrayList<>();
         for (Function<? super SidecarContext, ? extends List<Route>> factory : config.routeFactories) {
             List<Route> added = factory.apply(context);
@@ -337,7 +324,7 @@ final class SidecarAssembly {
         routes.add(RegistryRoute.of(table, config.availableRoutes(), requestMetrics));
         routes.add(OpenApiRoute.of(config.version, table, hostRoutes, config.access.securityRequirements()));
         routes.addAll(config.routes);
-        return RouteClashResolver.resolve(routes, hostRoutes, names);
+        return routes;
     }
 
     /** Reads the settings and the names of the host's sources now. The supplier creates the sidecar's own sources at the first scrape. */
@@ -437,8 +424,7 @@ final class SidecarAssembly {
     private NodeStatus.Sources statusSources(HealthRoutes health) {
         return new NodeStatus.Sources(
                 new StatusText.Node(config.nodeId, config.version, config.pathPrefix),
-                names,
-                config.statusLines.resolve(names, monitor.hostCalls(), config.nanoTime),
+                config.statusLines.resolve(monitor.hostCalls(), config.nanoTime),
                 health::currentReport,
                 cluster::health,
                 cluster.problemTimes(),
@@ -466,7 +452,6 @@ final class SidecarAssembly {
             HealthMonitor monitor,
             EventLoopScheduler loop,
             LaneExecutor lane,
-            LibraryNames names,
             BackupSettings backupSettings)
             implements LibraryContext {
 

@@ -200,7 +200,7 @@ final class ClosedEngineInClusterTest {
                 .clocks(() -> System.nanoTime() + skippedNanos.get(), InstantSource.system())
                 .shards(ShardProvider.named(this::shards))
                 .routes(sidecar -> {
-                    LibraryContext.watchIn(sidecar, pauses);
+                    ((LibraryContext) sidecar).watch(pauses);
                     return List.of();
                 });
     }

@@ -60,17 +60,15 @@ final class EditedRoutesTest {
     }
 
     @Test
-    void aNewerRouteOfTheLibraryGivesWayToOneThatAnEditorAdds() {
-        try (OpsSidecar sidecar = builder()
+    void anEditorCannotAddARouteThatTheLibraryHas() {
+        OpsSidecarBuilder builder = builder()
                 .enable(OptionalRoute.ADMIN_MAINTENANCE)
                 .editRoutes(EditedRoutesTest::wrapped)
-                .editRoutes(routes -> withCopyOfMetrics(routes, "/admin/maintenance"))
-                .start()) {
-            assertThat(SidecarClient.get(sidecar, "/admin/maintenance").body()).contains("# TYPE outrigger_");
-            assertThat(SidecarClient.get(sidecar, "/outrigger/admin/maintenance")
-                            .body())
-                    .contains("not_ready_reasons");
-        }
+                .editRoutes(routes -> withCopyOfMetrics(routes, "/admin/maintenance"));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(builder::start)
+                .withMessageContaining("two routes for GET /admin/maintenance");
     }
 
     private static List<Route> wrapped(List<Route> routes) {

@@ -143,18 +143,14 @@ final class MaintenanceTest {
     }
 
     @Test
-    void theHostKeepsItsOwnGateAndRoute() {
-        builder.gate(ReadinessGate.closed("maintenance", "compacting"))
-                .route(Route.writing(Method.POST, PATH).handledBy(request -> Response.empty(204)));
-        try (OpsSidecar sidecar = builder.start()) {
+    void theHostMayUseTheNamesOfTheGateAndTheRouteWhileTheyAreDisabled() {
+        try (OpsSidecar sidecar = plain().gate(ReadinessGate.closed("maintenance", "compacting"))
+                .route(Route.writing(Method.POST, PATH).handledBy(request -> Response.empty(204)))
+                .start()) {
             assertThat(begin(sidecar, "new disk").statusCode()).isEqualTo(204);
-            assertThat(get(sidecar, "/health/quick").body()).isEqualTo("UNAVAILABLE");
-
-            sendJson(sidecar, "POST", "/outrigger" + PATH, BODY, WRITER);
-
             assertThat(get(sidecar, "/ready?verbose", READER).body())
-                    .contains("gate:outrigger-maintenance failed: new disk. " + BuiltInProblem.MAINTENANCE.action())
                     .contains("gate:maintenance failed: compacting. " + BuiltInProblem.GATE.action());
+            assertThat(get(sidecar, "/api/v1/status", READER).body()).doesNotContain("\"maintenance\":");
         }
     }
 

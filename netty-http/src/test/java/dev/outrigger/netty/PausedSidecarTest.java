@@ -30,7 +30,7 @@ final class PausedSidecarTest {
                 .drainDelay(Duration.ZERO)
                 .check("engine", CheckOptions.liveness(), () -> HealthResult.unhealthy("closed"))
                 .routes(sidecar -> {
-                    LibraryContext.watchIn(sidecar, pauses);
+                    ((LibraryContext) sidecar).watch(pauses);
                     return List.of();
                 });
     }

@@ -248,7 +248,7 @@ final class StoppedEngineTest {
                 .storage(storage)
                 .statusLine("keys", () -> ask("line", "7 keys"))
                 .install(registrar ->
-                        new LibraryRegistrar(registrar).metrics(MetricsSource.of("library", List.of(ofLibrary))));
+                        new LibraryRegistrar(registrar).prefixedMetrics(context -> MetricsSource.of("library", List.of(ofLibrary))));
     }
 
     private <T> T ask(String caller, T answer) {

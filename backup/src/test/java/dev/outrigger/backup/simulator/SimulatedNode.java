@@ -1,6 +1,7 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.ManualTicker;
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.PieceSettings;
@@ -15,7 +16,6 @@ import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
 import dev.outrigger.backup.internal.repository.KnownTombstones;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.Throttle;
-import dev.outrigger.naming.LibraryNames;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -118,7 +118,7 @@ final class SimulatedNode {
                 names,
                 // Lists of this size need no file.
                 new PieceSettings((location, rule) -> seriesLength, increments.maxPieceBytes(), Path.of("unused")),
-                LibraryNames::unchanged,
+                AdminApi::withoutPrefix,
                 in.knownFiles,
                 BackupOwnership.OF_ALL);
     }

@@ -3,6 +3,7 @@ package dev.outrigger.cluster.internal;
 import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.DetailSanitizer;
+import dev.outrigger.health.internal.GateReport;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.health.internal.VerdictExplanation;
 import dev.outrigger.json.JsonObject;
@@ -80,9 +81,9 @@ public record MemberProblem(
         return reason.startsWith("gate:");
     }
 
-    /** Tells whether the member is in maintenance. The gate has a longer name if the member's host uses the usual one. */
+    /** Tells whether the member is in maintenance. */
     public boolean isMaintenance() {
-        return isGate() && reason.matches("gate:(maintenance|outrigger-maintenance(-[0-9]+)?)");
+        return reason.equals("gate:" + GateReport.MAINTENANCE);
     }
 
     public MemberProblem withSince(Optional<Since> newSince) {

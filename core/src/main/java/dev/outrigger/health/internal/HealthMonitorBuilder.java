@@ -6,15 +6,13 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.CheckScope;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.ReadinessGate;
-import dev.outrigger.naming.LibraryNames;
-import dev.outrigger.naming.NameKind;
-import dev.outrigger.naming.Namespace;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardRule;
 import dev.outrigger.text.Bounds;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,9 +27,8 @@ public final class HealthMonitorBuilder {
 
     private static final Duration DEFAULT_LIVENESS_GRACE = Duration.ofMinutes(30);
 
-    private final Namespace<AddedCheck> checks = new Namespace<>(NameKind.CHECK);
-    private final Namespace<MonitoredGate> gates = new Namespace<>(NameKind.GATE);
-    private LibraryNames names = LibraryNames.unchanged();
+    private final Map<String, AddedCheck> checks = new LinkedHashMap<>();
+    private final Map<String, MonitoredGate> gates = new LinkedHashMap<>();
     String member = "this node";
     Duration livenessGrace = DEFAULT_LIVENESS_GRACE;
     boolean pausesHostCalls = true;
@@ -67,18 +64,21 @@ public final class HealthMonitorBuilder {
         String validName = Preconditions.requireName(name);
         requireNonNull(options, "options");
         requireNonNull(check, "check");
-        checks.add(validName, check instanceof LibraryNamedCheck, new AddedCheck(options, check));
+        if (checks.putIfAbsent(validName, new AddedCheck(options, check)) != null) {
+            throw nameTaken("checks", validName);
+        }
         return this;
     }
 
-    /** Adds a check whose name the library has chosen. It is renamed if the host has a check with that name. */
+    /** Adds a check of the library. */
     public HealthMonitorBuilder libraryCheck(String name, CheckOptions options, HealthCheck check) {
         return check(name, options, new LibraryNamedCheck(check));
     }
 
     /** Tells whether the library has added a check of its own under this name. */
     public boolean hasLibraryCheck(String name) {
-        return checks.hasOfLibrary(name);
+        AddedCheck added = checks.get(name);
+        return added != null && added.check instanceof LibraryNamedCheck;
     }
 
     /**
@@ -92,14 +92,15 @@ public final class HealthMonitorBuilder {
             throw new IllegalArgumentException(
                     "gate: " + gate + " (expected: from ReadinessGate.closed or ReadinessGate.opened)");
         }
-        gates.add(monitored.declaredName(), monitored.isLibraryGate(), monitored);
+        if (gates.putIfAbsent(monitored.name(), monitored) != null) {
+            throw nameTaken("gates", monitored.name());
+        }
         return this;
     }
 
-    /** Sets where to record the library's checks and gates that are renamed because the host uses their names. Default: only in the log. */
-    public HealthMonitorBuilder names(LibraryNames newNames) {
-        names = requireNonNull(newNames, "names");
-        return this;
+    private static IllegalArgumentException nameTaken(String kind, String name) {
+        return new IllegalArgumentException("The node has two " + kind + " named '" + name
+                + "', of which one may be Outrigger's. Give yours another name.");
     }
 
     /** Sets the name of this node in the log. Default: {@code this node}. */
@@ -206,18 +207,14 @@ public final class HealthMonitorBuilder {
     }
 
     List<ScheduledCheck> scheduledChecks(PauseAwareClock clock) {
-        return checks.resolve(names).entrySet().stream()
+        return checks.entrySet().stream()
                 .map(added ->
                         new ScheduledCheck(added.getKey(), added.getValue().options, added.getValue().check, clock))
                 .toList();
     }
 
     MonitoredGates monitoredGates() {
-        Map<String, MonitoredGate> byName = gates.resolve(names);
-        for (Map.Entry<String, MonitoredGate> gate : byName.entrySet()) {
-            gate.getValue().rename(gate.getKey());
-        }
-        return new MonitoredGates(List.copyOf(byName.values()));
+        return new MonitoredGates(List.copyOf(gates.values()));
     }
 
     @Nullable

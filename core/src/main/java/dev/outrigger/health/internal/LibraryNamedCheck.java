@@ -3,7 +3,7 @@ package dev.outrigger.health.internal;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 
-/** Marks a check whose name the library has chosen, so that it gives way to a check of the host with that name. */
+/** Marks a check of the library. It runs while the calls of the host are paused, and no pause excuses its failure. */
 public record LibraryNamedCheck(HealthCheck delegate) implements HealthCheck {
 
     @Override

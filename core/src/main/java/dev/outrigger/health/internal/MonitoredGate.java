@@ -7,9 +7,6 @@ import org.jspecify.annotations.Nullable;
 /** The only implementation of {@link ReadinessGate}: keeps the state of a gate and reports changes to its monitor. */
 public final class MonitoredGate implements ReadinessGate {
 
-    /** The name that the gate was created with. A gate of the library may get another one. */
-    private final String declaredName;
-
     /** Written while holding the lock of this gate, read without it. */
     private volatile GateReport state;
 
@@ -23,8 +20,8 @@ public final class MonitoredGate implements ReadinessGate {
      * @throws IllegalArgumentException if the name is not allowed
      */
     public MonitoredGate(String name, String reason) {
-        declaredName = Preconditions.requireName(name);
-        state = new GateReport(declaredName, false, false, DetailSanitizer.truncate(reason), Optional.empty());
+        state = new GateReport(
+                Preconditions.requireName(name), false, false, DetailSanitizer.truncate(reason), Optional.empty());
     }
 
     @Override
@@ -74,24 +71,9 @@ public final class MonitoredGate implements ReadinessGate {
         }
     }
 
-    /** Marks the name as chosen by the library, so that this gate is renamed if the host has a gate with that name. */
+    /** Marks the gate as the library's. While a feature is off, the host may use the name of its gate for something else. */
     public synchronized void markAsLibraryGate() {
-        state = state.ofLibrary(declaredName);
-    }
-
-    boolean isLibraryGate() {
-        return state.libraryName().isPresent();
-    }
-
-    String declaredName() {
-        return declaredName;
-    }
-
-    /** Sets the name that is in effect, unless the gate belongs to a monitor already. */
-    synchronized void rename(String name) {
-        if (onChange == null) {
-            state = state.named(name);
-        }
+        state = state.asLibraryGate();
     }
 
     GateReport report() {

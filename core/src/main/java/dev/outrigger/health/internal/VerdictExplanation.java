@@ -147,7 +147,7 @@ public record VerdictExplanation(String message, Optional<String> action, Option
             return new VerdictExplanation(describe(gate), BuiltInProblem.MAINTENANCE);
         }
         for (BuiltInProblem reason : List.of(BuiltInProblem.CLOSED_TABLES, BuiltInProblem.RESTORE_WAIT)) {
-            if (reason.label().equals(GATE + gate.libraryName().orElse(""))) {
+            if (gate.ofLibrary() && reason.label().equals(GATE + gate.name())) {
                 return new VerdictExplanation(describe(gate), reason);
             }
         }

@@ -46,8 +46,8 @@ public final class RouteTable {
             Map<Method, Route> byMethod = byPath.getOrDefault(route.path(), new EnumMap<>(Method.class));
             byPath.put(route.path(), byMethod);
             if (byMethod.putIfAbsent(route.method(), route) != null) {
-                throw new IllegalArgumentException(
-                        "route: " + route.method() + " " + route.path() + " (expected: one route a method and path)");
+                throw new IllegalArgumentException("The node has two routes for " + route.method() + " " + route.path()
+                        + ", of which one may be Outrigger's. Give yours another path.");
             }
         }
         List<PathRoutes> paths = new ArrayList<>();

@@ -45,7 +45,6 @@ public final class StatusPage {
             "maintenance.js",
             "members.js",
             "metrics.js",
-            "moved.js",
             "overview.js",
             "poll.js",
             "probes.js",

@@ -9,8 +9,6 @@ import dev.outrigger.health.internal.CallPause;
 import dev.outrigger.health.internal.FailureWarmUp;
 import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.health.internal.VerdictExplanation;
-import dev.outrigger.naming.LibraryNames;
-import dev.outrigger.naming.NameKind;
 import dev.outrigger.ops.internal.LibraryRegistrar;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +48,6 @@ public final class NodeStatus {
      */
     public record Sources(
             StatusText.Node node,
-            LibraryNames names,
             Map<String, Supplier<String>> lines,
             Supplier<HealthReport> report,
             Supplier<Optional<ClusterHealth>> cluster,
@@ -85,7 +82,6 @@ public final class NodeStatus {
         FailureWarmUp.initialize(List.of(
                 ClusterHealth.class,
                 ClusterHealthJson.class,
-                LibraryNames.class,
                 MemberProblem.class,
                 NodeStatus.class,
                 NodeHealthSummary.class,
@@ -166,9 +162,7 @@ public final class NodeStatus {
         if (ownHealth.status() == OverallStatus.DEGRADED && othersAtFault) {
             return ""; // This node only misses the replicas of another member.
         }
-        return headline.flatMap(Headline::check)
-                .map(check -> ownHealth.messageWithout(sources.names().inEffect(NameKind.CHECK, check)))
-                .orElse(ownHealth.message());
+        return headline.flatMap(Headline::check).map(ownHealth::messageWithout).orElse(ownHealth.message());
     }
 
     /** Passing checks are not all: a gate or a shutdown can keep traffic away. */

@@ -16,7 +16,6 @@ import dev.outrigger.http.internal.LazyHandler;
 import dev.outrigger.http.internal.ServerRequest;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.version.OutriggerVersion;
 import java.util.HexFormat;
 import java.util.List;
@@ -92,7 +91,6 @@ public final class StatusRoute implements Handler {
                 .optionalObject("cluster", status.cluster, ClusterHealthJson::write)
                 .field("ready", report.isReady())
                 .field("may_write", mayWrite(request));
-        sources.names().write(json);
         report.gates().stream()
                 .filter(GateReport::isMaintenance)
                 .forEach(gate -> json.field("maintenance", !gate.open()));
@@ -173,12 +171,7 @@ public final class StatusRoute implements Handler {
                         ClusterHealthJson.schema().nullable(),
                         "Null without a cluster, and until the cluster's state is known.")
                 .field("ready", JsonSchema.bool(), "Whether /ready returns 200.")
-                .field("may_write", JsonSchema.bool(), "Whether the caller has write permission.")
-                .field(
-                        LibraryNames.FIELD,
-                        LibraryNames.schema(),
-                        "Outrigger's checks, gates, status lines and routes that have another name here, because the"
-                                + " host uses the usual one.");
+                .field("may_write", JsonSchema.bool(), "Whether the caller has write permission.");
     }
 
     private static JsonSchema withProblems(JsonSchema status) {

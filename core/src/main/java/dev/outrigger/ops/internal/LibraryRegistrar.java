@@ -8,6 +8,8 @@ import dev.outrigger.health.internal.MonitoredGate;
 import dev.outrigger.http.Route;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.ops.Registrar;
+import dev.outrigger.ops.Registrar.ShutdownHook;
+import dev.outrigger.ops.Registrar.StartHook;
 import dev.outrigger.ops.SidecarContext;
 import java.util.List;
 import java.util.Optional;
@@ -15,10 +17,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Marks the checks, gates, routes and lines of an extension as the library's, so that they are renamed if the host uses their names. Its metrics
- * are never paused, and its shutdown hooks run before the host's. Each carries the mark itself, so it also reaches the sidecar if the host installs the extension through one of its own. Not thread-safe.
+ * Registers the parts of an extension as the library's. Its checks, lines and metrics are never paused, and its shutdown hooks run before the
+ * host's. Each part carries the mark itself, so the mark also reaches the sidecar if the host installs the extension through one of its own.
+ * Not thread-safe.
  */
-public final class LibraryRegistrar implements Registrar {
+public final class LibraryRegistrar {
 
     private final Registrar sidecar;
 
@@ -26,13 +29,13 @@ public final class LibraryRegistrar implements Registrar {
         this.sidecar = sidecar;
     }
 
-    /** Marks routes of the library. */
-    public record Routes(Function<? super SidecarContext, ? extends List<Route>> factory)
+    /** Marks routes of the library, so that the OpenAPI document can tell their schemas from the host's. */
+    public record Routes(Function<LibraryContext, List<Route>> factory)
             implements Function<SidecarContext, List<Route>> {
 
         @Override
         public List<Route> apply(SidecarContext context) {
-            return factory.apply(context);
+            return factory.apply((LibraryContext) context);
         }
     }
 
@@ -60,7 +63,7 @@ public final class LibraryRegistrar implements Registrar {
      *
      * @param headline a few words that an operator must read before the verdict, although no probe fails. The text explains them. Callers
      *     who may not see details read them too. Called on the event loop; must not block or throw
-     * @param check the declared name of the check that reports the same as the headline, so that the status need not name it again
+     * @param check the name of the check that reports the same as the headline, so that the status need not name it again
      */
     public record Line(Supplier<String> text, Supplier<Optional<String>> headline, Optional<String> check)
             implements Supplier<String> {
@@ -75,14 +78,12 @@ public final class LibraryRegistrar implements Registrar {
         }
     }
 
-    @Override
-    public Registrar check(String name, CheckOptions options, HealthCheck check) {
+    public LibraryRegistrar check(String name, CheckOptions options, HealthCheck check) {
         sidecar.check(name, options, new LibraryNamedCheck(check));
         return this;
     }
 
-    @Override
-    public Registrar gate(ReadinessGate gate) {
+    public LibraryRegistrar gate(ReadinessGate gate) {
         if (gate instanceof MonitoredGate monitored) {
             monitored.markAsLibraryGate();
         }
@@ -90,42 +91,27 @@ public final class LibraryRegistrar implements Registrar {
         return this;
     }
 
-    @Override
-    public Registrar metrics(MetricsSource source) {
-        return prefixedMetrics(context -> source);
-    }
-
-    @Override
-    public Registrar route(Route route) {
-        return routes(context -> List.of(route));
-    }
-
-    @Override
-    public Registrar routes(Function<? super SidecarContext, ? extends List<Route>> routes) {
+    public LibraryRegistrar routes(Function<LibraryContext, List<Route>> routes) {
         sidecar.routes(new Routes(routes));
         return this;
     }
 
-    @Override
-    public Registrar prefixedMetrics(Function<? super SidecarContext, ? extends MetricsSource> source) {
+    public LibraryRegistrar prefixedMetrics(Function<? super SidecarContext, ? extends MetricsSource> source) {
         sidecar.prefixedMetrics(new Metrics(source));
         return this;
     }
 
-    @Override
-    public Registrar statusLine(String name, Supplier<String> line) {
+    public LibraryRegistrar statusLine(String name, Supplier<String> line) {
         sidecar.statusLine(name, line instanceof Line ? line : new Line(line));
         return this;
     }
 
-    @Override
-    public Registrar whenStarted(StartHook hook) {
+    public LibraryRegistrar whenStarted(StartHook hook) {
         sidecar.whenStarted(hook);
         return this;
     }
 
-    @Override
-    public Registrar whenDrained(ShutdownHook hook) {
+    public LibraryRegistrar whenDrained(ShutdownHook hook) {
         sidecar.whenDrained(new Hook(hook));
         return this;
     }

@@ -1,6 +1,6 @@
 /**
- * Connects the sidecar with the extensions of the library. The sidecar learns which of the registered things belong to the library, so that
- * their names can give way to the host's. The extensions learn their names and the sidecar's settings.
+ * Connects the sidecar with the extensions of the library. The sidecar learns which of the registered things belong to the library, since it
+ * pauses only the host's code. The extensions learn the sidecar's settings.
  */
 @NullMarked
 package dev.outrigger.ops.internal;

@@ -50,7 +50,7 @@ class HealthConfigTest {
 
         assertRefused(
                 () -> builder.check("disk", CheckOptions.readiness(), HealthResult::healthy),
-                "check: 'disk' (expected: a name that no other check has)");
+                "The node has two checks named 'disk', of which one may be Outrigger's. Give yours another name.");
     }
 
     @Test
@@ -59,7 +59,7 @@ class HealthConfigTest {
 
         assertRefused(
                 () -> builder.gate(ReadinessGate.opened("recovery")),
-                "gate: 'recovery' (expected: a name that no other gate has)");
+                "The node has two gates named 'recovery', of which one may be Outrigger's. Give yours another name.");
     }
 
     @Test

@@ -116,7 +116,7 @@ class RouteTableTest {
     void twoRoutesWithTheSameMethodAndPathAreRejected() {
         assertThatThrownBy(() -> RouteTable.of("", List.of(get("/a"), get("/a"))))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("route: GET /a (expected: one route a method and path)");
+                .hasMessage("The node has two routes for GET /a, of which one may be Outrigger's. Give yours another path.");
     }
 
     @ParameterizedTest

@@ -15,7 +15,6 @@ import dev.outrigger.health.internal.HealthMonitorBuilder;
 import dev.outrigger.health.internal.LibraryNamedCheck;
 import dev.outrigger.health.internal.ManualMonitor;
 import dev.outrigger.health.internal.SwitchableCheck;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.ops.internal.LibraryRegistrar;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,9 +26,7 @@ class NodeStatusTest {
 
     private final SwitchableCheck engine = new SwitchableCheck();
     private final SwitchableCheck disk = new SwitchableCheck();
-    private final LibraryNames names = new LibraryNames("");
     private final HealthMonitorBuilder builder = HealthMonitor.builder()
-            .names(names)
             .check("engine", CheckOptions.readiness(), engine)
             .check("disk", CheckOptions.readiness(), new LibraryNamedCheck(disk));
     private final List<MemberHealth> notWell = new ArrayList<>();
@@ -138,7 +135,6 @@ class NodeStatusTest {
         return new NodeStatus(
                 new NodeStatus.Sources(
                         new StatusText.Node("n1", "1.2", ""),
-                        names,
                         Map.of(
                                 "note",
                                 new LibraryRegistrar.Line(

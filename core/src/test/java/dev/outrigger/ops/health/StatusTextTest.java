@@ -18,7 +18,6 @@ import dev.outrigger.health.internal.FakeShardProvider;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.ManualMonitor;
 import dev.outrigger.health.internal.SwitchableCheck;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.shard.ShardStatus;
 import java.time.Duration;
@@ -47,7 +46,6 @@ class StatusTextTest {
         ProblemTimes times = ProblemTimes.of(node.healthMonitor, node.clock);
         return StatusText.of(new NodeStatus.Sources(
                 new StatusText.Node("n1", "1.2", prefix),
-                LibraryNames.unchanged(),
                 lines,
                 node::report,
                 () -> cluster,

@@ -97,8 +97,7 @@ final class AgentSettings {
         Settings settings = arguments.areOfExporter() ? given.withFallback(Settings.of(DEFAULTS_OF_EXPORTER)) : given;
         Map<String, String> preset =
                 settings.read("preset", Presets.EXPECTED, AgentSettings::preset).orElse(Map.of());
-        settings = settings.withFallback(Settings.of(PresetCheckNameClashes.beside(settings, preset), NAMES))
-                .withFallback(Settings.of(DEFAULTS));
+        settings = settings.withFallback(Settings.of(preset, NAMES)).withFallback(Settings.of(DEFAULTS));
         validate(settings);
         return settings;
     }

@@ -3,7 +3,6 @@ package dev.outrigger.backup.internal.context;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.naming.LibraryNames;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -38,12 +37,12 @@ public record Acknowledgement(Set<AcknowledgementReason> reasons, Optional<Locat
 
     /** Returns the request that accepts one finding and no other, for messages. */
     public static String describe(
-            LibraryNames names, AcknowledgementReason reason, Optional<Location> location, Optional<TableName> table) {
+            AdminApi adminApi, AcknowledgementReason reason, Optional<Location> location, Optional<TableName> table) {
         byte[] body = JsonWriter.object(json -> {
             json.strings("reasons", List.of(reason.label()));
             location.ifPresent(known -> json.field("location", known.toString()));
             table.ifPresent(known -> json.strings("table_names", List.of(known.value())));
         });
-        return names.adminRequest("POST", PATH) + " with " + new String(body, StandardCharsets.UTF_8);
+        return adminApi.request("POST", PATH) + " with " + new String(body, StandardCharsets.UTF_8);
     }
 }

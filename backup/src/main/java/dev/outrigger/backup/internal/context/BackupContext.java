@@ -6,7 +6,6 @@ import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.Throttle;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.text.Bounds;
 import java.time.InstantSource;
 import java.util.HexFormat;
@@ -28,7 +27,7 @@ import java.util.random.RandomGenerator;
  * @param ticker measures the time between the writes of a lock
  * @param random makes names that nobody else uses; safe for use by many threads
  * @param pieces how incremental backups are made
- * @param names returns the names that the checks and routes of the library have in the sidecar
+ * @param adminApi returns where clients find the routes that messages advise
  * @param knownFiles the immutable files that this node has read
  * @param ownership which backups of the writer belong to the present data of the node
  */
@@ -45,7 +44,7 @@ public record BackupContext(
         Ticker ticker,
         RandomGenerator random,
         PieceSettings pieces,
-        Supplier<LibraryNames> names,
+        Supplier<AdminApi> adminApi,
         KnownFiles knownFiles,
         BackupOwnership ownership) {
 
@@ -56,7 +55,7 @@ public record BackupContext(
 
     /** Returns a request for a message, with the prefix of the admin API before its path. */
     public String request(String method, String path) {
-        return names.get().adminRequest(method, path);
+        return adminApi.get().request(method, path);
     }
 
     /** Returns the request that dismisses the replacement notice, for messages. */
@@ -66,7 +65,7 @@ public record BackupContext(
 
     /** Returns the request that accepts a finding and no other, for messages. */
     public String acknowledgeRequest(Finding finding) {
-        return Acknowledgement.describe(names.get(), finding.reason(), finding.location(), finding.table());
+        return Acknowledgement.describe(adminApi.get(), finding.reason(), finding.location(), finding.table());
     }
 
     /** Returns 32 random hexadecimal digits. */

@@ -76,6 +76,6 @@ record ShrunkTableWarning(JobServices services, Location location) {
                 first.describe(),
                 others.isEmpty() ? "" : "These tables have shrunk too: " + ReadableUnits.names(others),
                 "The backups from before that stay",
-                new RetentionText(services.backup().names().get(), location).adviceOnShrunk(first.table()));
+                new RetentionText(services.backup().adminApi().get(), location).adviceOnShrunk(first.table()));
     }
 }

@@ -1,7 +1,5 @@
 // Calls the routes of the sidecar. Addresses are relative to this file, because a proxy may add a prefix to all paths.
 
-import { inEffect } from './moved.js';
-
 const ROOT = new URL('../', import.meta.url);
 const TOKEN = 'outrigger-token';
 
@@ -36,7 +34,7 @@ export async function request(path, options = {}, seconds = 90) {
         headers.Authorization = `Bearer ${token.get()}`;
     }
     try {
-        return await fetch(new URL(inEffect(options.method ?? 'GET', path), ROOT), { ...options, headers, signal: AbortSignal.timeout(seconds * 1000) });
+        return await fetch(new URL(path, ROOT), { ...options, headers, signal: AbortSignal.timeout(seconds * 1000) });
     } catch {
         throw new ApiError(0, 'This node does not answer. Check that it is running, and that this browser can reach it.');
     }

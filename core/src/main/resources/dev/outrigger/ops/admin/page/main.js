@@ -5,7 +5,6 @@ import * as checks from './checks.js';
 import { addTo, keepOnly, makeDue, readDue } from './documents.js';
 import { h, printable, show } from './dom.js';
 import { forgetCurrentValues, forgetHistory, samples } from './metrics.js';
-import { movedRoutes, noteMoves } from './moved.js';
 import * as overview from './overview.js';
 import { onVerdictChange } from './poll.js';
 import * as shards from './shards.js';
@@ -94,7 +93,7 @@ function currentState() {
     }
     if (state.status) {
         want({ listedRoutes: ROUTES, health: HEALTH, connections: CONNECTIONS });
-        state.routes = [...state.listedRoutes ?? [], ...movedRoutes()];
+        state.routes = state.listedRoutes ?? [];
         want(samples(state, { isUnseen: true }));
     } else if (state.errors.status) {
         want(PROBES);
@@ -129,7 +128,6 @@ function withdraw(dialog) {
 /** Follows the process and the sign-in. Each change of the banner makes all documents due, since they explain it. */
 function noteStatus(state) {
     const { status } = state;
-    noteMoves(status);
     if (status ? status.run_id !== runId : isRefused(state) && runId !== undefined) {
         runId = status?.run_id;
         forget('status');

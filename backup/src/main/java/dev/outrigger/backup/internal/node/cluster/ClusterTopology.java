@@ -66,7 +66,7 @@ public final class ClusterTopology implements Topology {
         this.shardHandler = new ShardBackupHandler(
                 services, cluster.clock(), cluster.peers().memberTimeout().dividedBy(2));
         this.members = new HttpMemberClient(cluster, services.queue(), shardHandler);
-        this.replacementQuery = new ReplacementQuery(cluster, services.backup().names());
+        this.replacementQuery = new ReplacementQuery(cluster);
         this.restores = new ClusterRestores(
                 services,
                 placement,

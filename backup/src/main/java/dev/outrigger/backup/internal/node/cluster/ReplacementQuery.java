@@ -8,7 +8,6 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.log.Log;
-import dev.outrigger.naming.LibraryNames;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /** Asks other members for their route {@code /replacement}, which tells whether they have new state directories. Safe for use by many threads. */
 final class ReplacementQuery implements NewMemberQuery {
@@ -28,14 +26,12 @@ final class ReplacementQuery implements NewMemberQuery {
     private static final int NOT_FOUND = 404;
 
     private final ClusterContext cluster;
-    private final Supplier<LibraryNames> ownNames;
 
     /** The prefix of this node's admin API. All members have the same prefix. */
     private volatile String adminPrefix = "/api/v1";
 
-    ReplacementQuery(ClusterContext cluster, Supplier<LibraryNames> ownNames) {
+    ReplacementQuery(ClusterContext cluster) {
         this.cluster = cluster;
-        this.ownNames = ownNames;
     }
 
     void adminPrefix(String prefix) {
@@ -110,7 +106,7 @@ final class ReplacementQuery implements NewMemberQuery {
 
     /** Returns empty also for a member of an earlier version, which lacks the field or the route. */
     private Optional<JsonObject> field(URI sidecar, String name) throws IOException {
-        PeerClient.Response response = get(sidecar, namesOf(sidecar).adminPath("GET", "/replacement"));
+        PeerClient.Response response = get(sidecar, "/replacement");
         // A proxy without a back end may answer 404 too.
         if (response.status() == NOT_FOUND && get(sidecar, "/jobs?limit=1").status() == OK) {
             return Optional.empty();
@@ -119,17 +115,6 @@ final class ReplacementQuery implements NewMemberQuery {
             throw new PeerException(response.error());
         }
         return response.json().optionalObject(name);
-    }
-
-    /**
-     * Asks a member for the paths of the library's routes, which move if its host uses the same paths. If the member does not tell, as with an
-     * earlier release, assumes the same paths as on this node.
-     */
-    private LibraryNames namesOf(URI sidecar) throws IOException {
-        PeerClient.Response status = get(sidecar, "/status");
-        return status.status() == OK
-                ? LibraryNames.read(status.json(), adminPrefix).orElseGet(ownNames)
-                : ownNames.get();
     }
 
     private PeerClient.Response get(URI sidecar, String path) throws IOException {

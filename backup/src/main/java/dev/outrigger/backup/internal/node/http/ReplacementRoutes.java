@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node.http;
 
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementCheck;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementNotice;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementService;
@@ -9,7 +10,6 @@ import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.ops.internal.LibraryRegistrar;
 import java.util.List;
@@ -94,9 +94,9 @@ public final class ReplacementRoutes {
      * @param tablesLost tells whether the host has none of the tables of its backups, even if the state directory has survived
      */
     public static LibraryRegistrar.Line statusLine(
-            Supplier<Optional<ReplacementNotice>> notice, BooleanSupplier tablesLost, Supplier<LibraryNames> names) {
+            Supplier<Optional<ReplacementNotice>> notice, BooleanSupplier tablesLost, Supplier<AdminApi> adminApi) {
         Supplier<String> remedy =
-                () -> "Restore a backup, or send " + names.get().adminRequest("PUT", "/dropped-tables/TABLE")
+                () -> "Restore a backup, or send " + adminApi.get().request("PUT", "/dropped-tables/TABLE")
                         + "?location=LOCATION for each table that is gone on purpose.";
         return new LibraryRegistrar.Line(
                 () -> notice.get()

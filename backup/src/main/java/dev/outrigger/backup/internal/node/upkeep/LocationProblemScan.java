@@ -169,7 +169,7 @@ final class LocationProblemScan {
     }
 
     private String remedy(Finding finding) {
-        RetentionText text = new RetentionText(context.names().get(), location);
+        RetentionText text = new RetentionText(context.adminApi().get(), location);
         return finding.table()
                 .map(table -> Sentences.join(
                         "If data of table " + table + " is missing, restore it", text.adviceOnShrunk(table)))

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node.upkeep;
 
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.job.CleanupTask;
 import dev.outrigger.backup.internal.job.queue.Backoff;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
@@ -7,7 +8,6 @@ import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskState;
@@ -70,8 +70,8 @@ record RecurringJob(String type, String name, Location location, int failures, O
      * @param settledUntil failures before this time do not count
      */
     Optional<UpkeepProblem> problem(
-            Collection<Task> newestFirst, Predicate<Task> isOutage, Instant settledUntil, LibraryNames names) {
-        return repeatedFailure(newestFirst, isOutage, settledUntil, names)
+            Collection<Task> newestFirst, Predicate<Task> isOutage, Instant settledUntil, AdminApi adminApi) {
+        return repeatedFailure(newestFirst, isOutage, settledUntil, adminApi)
                 .or(() -> unfinished(newestFirst)
                         .filter(isOutage.and(RecurringJob::hasWaitedLong))
                         .findFirst()
@@ -96,7 +96,7 @@ record RecurringJob(String type, String name, Location location, int failures, O
     }
 
     private Optional<UpkeepProblem> repeatedFailure(
-            Collection<Task> newestFirst, Predicate<Task> isOutage, Instant settledUntil, LibraryNames names) {
+            Collection<Task> newestFirst, Predicate<Task> isOutage, Instant settledUntil, AdminApi adminApi) {
         List<Task> failed = failedInARow(newestFirst).stream()
                 .filter(job -> !endOf(job).isBefore(settledUntil))
                 .toList();
@@ -118,7 +118,7 @@ record RecurringJob(String type, String name, Location location, int failures, O
                 name + " at " + location + " has failed each time on this node since "
                         + TimeText.of(since) + ". "
                         + newest.lastError().orElse("The log has the reason"),
-                "When the cause is repaired, send " + names.adminRequest("POST", "/jobs/" + newest.id() + "/retry")
+                "When the cause is repaired, send " + adminApi.request("POST", "/jobs/" + newest.id() + "/retry")
                         + ", or wait for the next scheduled job"));
     }
 

@@ -161,7 +161,7 @@ public final class UpkeepCheck implements HealthCheck {
                     jobs,
                     services.queue()::lastErrorIsOutage,
                     settledUntil,
-                    services.backup().names().get());
+                    services.backup().adminApi().get());
             failing.ifPresent(found::add);
             job.scheduled()
                     .flatMap(deadlines::overdue)

@@ -63,7 +63,7 @@ public record RetentionPreview(Optional<RetentionRule> rule, List<Entry> backups
             throw unreadable(e, "If that manifest is lost for good, delete its backup");
         }
         Map<BackupId, RetentionDecision> decisions = Retention.decideWithAge(rule, backups);
-        RetentionText text = new RetentionText(context.names().get(), repository.location());
+        RetentionText text = new RetentionText(context.adminApi().get(), repository.location());
         String name = policy.rule();
         return new RetentionPreview(
                 rule,

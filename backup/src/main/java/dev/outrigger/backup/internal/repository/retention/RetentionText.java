@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.repository.retention;
 
 import dev.outrigger.backup.internal.context.Acknowledgement;
 import dev.outrigger.backup.internal.context.AcknowledgementReason;
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.host.calendar.DurationText;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
@@ -25,7 +26,6 @@ import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Dele
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.naming.LibraryNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,10 +35,10 @@ import java.util.stream.Collectors;
 /**
  * Tells people what retention has decided. Immutable.
  *
- * @param names gives the requests that a text advises
+ * @param adminApi gives the requests that a text advises
  * @param location where the backups are, for those requests
  */
-public record RetentionText(LibraryNames names, Location location) {
+public record RetentionText(AdminApi adminApi, Location location) {
 
     /** Returns the text for the list of backups. */
     public String describe(RetentionDecision decision) {
@@ -201,21 +201,21 @@ public record RetentionText(LibraryNames names, Location location) {
     public String adviceOnShrunk(TableName table) {
         return "If the data was deleted on purpose, send "
                 + Acknowledgement.describe(
-                        names, AcknowledgementReason.SHRUNK_TABLE, Optional.of(location), Optional.of(table));
+                        adminApi, AcknowledgementReason.SHRUNK_TABLE, Optional.of(location), Optional.of(table));
     }
 
     /** Returns a sentence without its period. */
     public String adviceOnStricterRule() {
         return "If you want the stricter rule, send "
                 + Acknowledgement.describe(
-                        names, AcknowledgementReason.STRICTER_RULE, Optional.of(location), Optional.empty());
+                        adminApi, AcknowledgementReason.STRICTER_RULE, Optional.of(location), Optional.empty());
     }
 
     private String dismissal() {
-        return names.adminRequest("DELETE", "/replacement");
+        return adminApi.request("DELETE", "/replacement");
     }
 
     private String request(String method, String path) {
-        return RepositoryFactory.withLocation(names.adminRequest(method, path), location);
+        return RepositoryFactory.withLocation(adminApi.request(method, path), location);
     }
 }

@@ -263,7 +263,7 @@ public final class WriterBackups {
         for (WriterIndexEntry entry : entries) {
             backup(entry, Optional.ofNullable(summaries.get(entry.id()))).ifPresent(backups::add);
         }
-        RetentionText text = new RetentionText(context.names().get(), repository.location());
+        RetentionText text = new RetentionText(context.adminApi().get(), repository.location());
         // A list knows the ages only where they tell whether an earlier rule keeps a backup.
         Map<BackupId, RetentionDecision> decisions =
                 rule.filter(RetentionRule::hasShorterAge).isPresent()

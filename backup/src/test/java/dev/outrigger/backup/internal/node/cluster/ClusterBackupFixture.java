@@ -9,6 +9,7 @@ import dev.outrigger.backup.ManualTicker;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.StoredBackup;
 import dev.outrigger.backup.TestRepository;
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.PieceSettings;
@@ -36,7 +37,6 @@ import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.testing.Seeds;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -100,7 +100,7 @@ final class ClusterBackupFixture {
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
                 new PieceSettings((location, rule) -> 5, PieceSettings.MAX_PIECE_BYTES, Path.of("unused")),
-                LibraryNames::unchanged,
+                AdminApi::withoutPrefix,
                 new KnownFiles(),
                 BackupOwnership.OF_ALL);
     }

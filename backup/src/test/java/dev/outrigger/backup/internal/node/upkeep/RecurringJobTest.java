@@ -2,13 +2,13 @@ package dev.outrigger.backup.internal.node.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskLease;
@@ -65,7 +65,7 @@ class RecurringJobTest {
     }
 
     private static Optional<UpkeepProblem> problem(List<Task> newestFirst, Instant settledUntil) {
-        return DAILY.problem(newestFirst, job -> false, settledUntil, LibraryNames.unchanged());
+        return DAILY.problem(newestFirst, job -> false, settledUntil, AdminApi.withoutPrefix());
     }
 
     private static Task failed(int day) {

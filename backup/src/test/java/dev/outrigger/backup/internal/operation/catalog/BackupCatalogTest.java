@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.format.encryption.Recipients;
@@ -35,7 +36,6 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
-import dev.outrigger.naming.LibraryNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -345,7 +345,7 @@ class BackupCatalogTest {
             cursor = page.next();
         } while (cursor.isPresent());
         WriterBackups stored = new WriterBackups(location.context(), repository, new WriterName(TestLocation.NODE));
-        RetentionText text = new RetentionText(LibraryNames.unchanged(), repository.location());
+        RetentionText text = new RetentionText(AdminApi.withoutPrefix(), repository.location());
         Map<BackupId, String> decided = new HashMap<>();
         Retention.decide(rule, stored.read()).forEach((id, decision) -> decided.put(id, text.describe(decision)));
         assertThat(listed)

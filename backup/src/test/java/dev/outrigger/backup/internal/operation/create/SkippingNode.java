@@ -8,6 +8,7 @@ import dev.outrigger.backup.ManualTicker;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.TestRepository;
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.BasePieceMemoryLimit;
@@ -41,7 +42,6 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.task.TaskResult;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -196,7 +196,7 @@ final class SkippingNode {
                 ManualTicker.slowTables(),
                 names,
                 new PieceSettings((location, rule) -> seriesLength, pieceBytes, spool, () -> reuseLimit),
-                LibraryNames::unchanged,
+                AdminApi::withoutPrefix,
                 known,
                 BackupOwnership.OF_ALL);
     }

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.operation.create;
 import dev.outrigger.backup.ManualTicker;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.TestRepository;
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.JobControl;
@@ -25,7 +26,6 @@ import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
-import dev.outrigger.naming.LibraryNames;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -111,7 +111,7 @@ final class SmallTables implements BackupSource {
                 new Random(1),
                 new PieceSettings(
                         (at, rule) -> isIncremental ? 10 : 0, PieceSettings.MAX_PIECE_BYTES, Path.of("unused")),
-                LibraryNames::unchanged,
+                AdminApi::withoutPrefix,
                 new KnownFiles(),
                 BackupOwnership.OF_ALL);
         store.allowParallelRequests(32);

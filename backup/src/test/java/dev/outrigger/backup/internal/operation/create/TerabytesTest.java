@@ -96,7 +96,7 @@ class TerabytesTest {
                     usual.ticker(),
                     usual.random(),
                     new PieceSettings((at, rule) -> 5, PIECE_BYTES, directory.resolve("spool")),
-                    usual.names(),
+                    usual.adminApi(),
                     new KnownFiles(),
                     BackupOwnership.OF_ALL);
         }

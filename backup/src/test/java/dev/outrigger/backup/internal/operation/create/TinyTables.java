@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.ManualTicker;
 import dev.outrigger.backup.TestRepository;
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.JobControl;
@@ -39,7 +40,6 @@ import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.naming.LibraryNames;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -118,7 +118,7 @@ final class TinyTables {
                 ticker,
                 new Random(boots),
                 PieceSettings.NONE,
-                LibraryNames::unchanged,
+                AdminApi::withoutPrefix,
                 new KnownFiles(),
                 BackupOwnership.OF_ALL);
     }

@@ -9,6 +9,7 @@ import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.StoredBackup;
 import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.TestTables;
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.PieceSettings;
@@ -38,7 +39,6 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.StoreCapabilities;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.testing.Seeds;
 import dev.outrigger.testing.TmpfsMount;
 import java.nio.file.Path;
@@ -183,7 +183,7 @@ class FullDiskJobsTest {
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
                 PieceSettings.NONE,
-                LibraryNames::unchanged,
+                AdminApi::withoutPrefix,
                 new KnownFiles(),
                 BackupOwnership.OF_ALL);
         BackupRequest request = new BackupRequest(

@@ -10,6 +10,7 @@ import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.StepListener;
 import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.TestTables;
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.JobControl;
@@ -35,7 +36,6 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.Throttle;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
-import dev.outrigger.naming.LibraryNames;
 import dev.outrigger.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -91,7 +91,7 @@ public final class RestoreFixture {
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
                 PieceSettings.NONE,
-                LibraryNames::unchanged,
+                AdminApi::withoutPrefix,
                 new KnownFiles(),
                 BackupOwnership.OF_ALL);
         BackupRequest request = new BackupRequest(

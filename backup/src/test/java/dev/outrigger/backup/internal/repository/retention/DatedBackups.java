@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.repository.retention;
 
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.manifest.BackupContents;
@@ -14,7 +15,6 @@ import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.naming.LibraryNames;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +85,7 @@ final class DatedBackups {
     /** Returns the reasons of the backups that stay, by their sequence numbers. */
     static SortedMap<Long, String> kept(BackupPolicy policy, List<WriterBackup> backups) {
         Map<BackupId, RetentionDecision> decisions = Retention.decide(RetentionRule.of(policy), backups);
-        RetentionText text = new RetentionText(LibraryNames.unchanged(), Location.parse("s3://bucket/backups"));
+        RetentionText text = new RetentionText(AdminApi.withoutPrefix(), Location.parse("s3://bucket/backups"));
         SortedMap<Long, String> reasons = new TreeMap<>();
         for (WriterBackup backup : backups) {
             if (decisions.get(backup.id()) instanceof RetentionDecision.Keep keep) {

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.repository.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
@@ -11,7 +12,6 @@ import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.naming.LibraryNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -148,7 +148,7 @@ class RetentionTest {
     void theReasonIsGiven() {
         assertThat(Retention.decide(Optional.of(keepLast(1)), parse("ab+ a a! a? a# a"))
                         .values())
-                .map(new RetentionText(LibraryNames.unchanged(), LOCATION)::describe)
+                .map(new RetentionText(AdminApi.withoutPrefix(), LOCATION)::describe)
                 .containsExactly(
                         "stays: backup-keep-last=1 (no good backup of this rule is newer)",
                         "stays: this node has no retention rule other",

@@ -173,7 +173,7 @@ class YearOfPiecesTest {
                 usual.ticker(),
                 usual.random(),
                 new PieceSettings((at, rule) -> seriesLength, FILE_BYTES, directory.resolve("spool")),
-                usual.names(),
+                usual.adminApi(),
                 new KnownFiles(),
                 BackupOwnership.OF_ALL);
     }

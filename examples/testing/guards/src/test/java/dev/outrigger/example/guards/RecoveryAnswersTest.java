@@ -134,13 +134,6 @@ class RecoveryAnswersTest {
     }
 
     @Test
-    void theGateOfTheJobsGivesWayToOneOfTheHost() throws IOException {
-        host = builder -> builder.gate(ReadinessGate.opened("backup-jobs"));
-        start("mq-1");
-        assertThat(client.get("/api/v1/status").body()).contains("\"to\":\"outrigger-backup-jobs\"");
-    }
-
-    @Test
     void aNodeThatHasLostItsDiskSaysSoFirstUntilItIsRestored() throws IOException {
         start("mq-1");
         backUp(root);
@@ -169,11 +162,10 @@ class RecoveryAnswersTest {
         start("mq-1");
         backUp(root);
         settings = builder -> builder.signingKey(new byte[16]);
-        host = builder ->
-                builder.gate(ReadinessGate.closed("recovery", "no log")).statusLine("note", () -> "of the host");
+        host = builder -> builder.gate(ReadinessGate.closed("recovery", "no log"));
         start("mq-1");
         awaitText(
-                "DEGRADED  " + LOST + " (see 'outrigger-note' below)",
+                "DEGRADED  " + LOST + " (see 'note' below)",
                 "why the node cannot read them (often a wrong signing key)");
     }
 
@@ -182,9 +174,8 @@ class RecoveryAnswersTest {
         start("mq-1");
         backUp(root);
         settings = BackupsBuilder::waitForRestore;
-        host = builder -> builder.gate(ReadinessGate.opened("backup-wait-for-restore"));
         start("mq-1");
-        assertThat(client.get("/ready").body()).contains("gate:outrigger-backup-wait-for-restore");
+        assertThat(client.get("/ready").body()).contains("gate:backup-wait-for-restore");
         await().untilAsserted(() -> assertThat(client.get("/ready?verbose").body())
                 .contains("restore its backup real (", "Dismiss the replacement notice only if"));
         assertThat(List.of("/ready", "/readyz", "/health/quick"))

@@ -8,8 +8,6 @@ import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.example.kv.Node;
 import dev.outrigger.example.kv.Options;
 import dev.outrigger.example.kv.UsageException;
-import dev.outrigger.health.CheckOptions;
-import dev.outrigger.health.HealthResult;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
 import dev.outrigger.settings.Settings;
@@ -52,12 +50,9 @@ class SettingsOfTheSidecarTest {
     }
 
     @Test
-    void aSidecarWithoutBackupsIsDegradedUnderANameThatGivesWay() {
-        try (OpsSidecar sidecar = sidecar()
-                .settings(SETTINGS)
-                .check("backup-settings", CheckOptions.readiness(), HealthResult::healthy)
-                .start()) {
-            awaitFailure(sidecar, "outrigger-backup-settings", "have no effect: backup-recipients-file");
+    void aSidecarWithoutBackupsIsDegraded() {
+        try (OpsSidecar sidecar = sidecar().settings(SETTINGS).start()) {
+            awaitFailure(sidecar, "backup-settings", "have no effect: backup-recipients-file");
         }
     }
 

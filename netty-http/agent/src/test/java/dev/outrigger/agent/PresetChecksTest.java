@@ -17,11 +17,9 @@ import javax.management.ObjectName;
 import javax.management.StandardMBean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** The checks that presets have gained since 0.4.0 change no deployment's readiness. */
-class PresetCheckNameClashesTest {
+/** The checks of a preset, and the settings that change them. */
+class PresetChecksTest {
 
     /** Leaves only the check {@code partitions}. */
     private static final String KAFKA = "port=0,preset=kafka,check-broker-effect=none,check-quorum-effect=none,"
@@ -40,19 +38,6 @@ class PresetCheckNameClashesTest {
         for (ObjectName name : registered) {
             server.unregisterMBean(name);
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"kafka", "kafka-controller", "zookeeper", "cassandra"})
-    void eachNewCheckOnlyDegrades(String name) {
-        Map<String, String> preset = Presets.settings(name).orElseThrow();
-
-        assertThat(preset.keySet())
-                .filteredOn(setting -> setting.matches("check-.+-mbeans"))
-                .map(setting -> setting.replaceAll("^check-|-mbeans$", ""))
-                .containsAll(PresetCheckNameClashes.FIXED.get(name))
-                .filteredOn(check -> !PresetCheckNameClashes.FIXED.get(name).contains(check))
-                .allMatch(check -> "degraded".equals(preset.get("check-" + check + "-effect")));
     }
 
     @Test
@@ -76,26 +61,7 @@ class PresetCheckNameClashesTest {
     }
 
     @Test
-    void anOwnCheckWithTheNameOfANewOneKeepsItsMeaning() {
-        try (OpsSidecar sidecar = start(KAFKA + ",check-partitions-mbeans=missing:*")) {
-            await().untilAsserted(() -> assertThat(Answer.of(sidecar.address().getPort(), "/readyz?verbose")
-                            .body())
-                    .contains("[-]partitions failed: No MBean matches missing:*", "[+]outrigger-partitions ok"));
-            assertThat(sidecar.notReadyReasons()).containsExactly("check:partitions");
-        }
-    }
-
-    @Test
-    void aNewCheckGivesWayToSeveralOwnOnes() {
-        Settings settings = read("preset=Cassandra,check-ring-mbeans=a:*,check-outrigger-ring-mbeans=b:*");
-
-        assertThat(settings.names())
-                .contains("check-outrigger-ring-2-expect")
-                .doesNotContain("check-ring-expect", "check-outrigger-ring-expect");
-    }
-
-    @Test
-    void anOwnPatternStillChangesAReleasedCheckAndAnEffectChangesANewOne() {
+    void aSettingChangesOnlyItsPartOfAPresetsCheck() {
         Settings settings = read("preset=Kafka-Controller,check-partitions-mbeans=a:*,check-voter-effect=none");
 
         assertThat(settings.names())
