@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -28,28 +29,68 @@ public final class DaemonThreadPool implements Executor {
     /** The last thread with each number. Weak, since a thread that the system could not start never ends. Guarded by itself. */
     private final Map<Integer, WeakReference<Thread>> threads = new TreeMap<>();
 
-    private DaemonThreadPool(String name, int coreThreads, int maxThreads, BlockingQueue<Runnable> queue) {
+    private DaemonThreadPool(
+            String name, int coreThreads, int maxThreads, long idleSeconds, BlockingQueue<Runnable> queue) {
         this.name = name;
         this.pool =
-                new ThreadPoolExecutor(coreThreads, maxThreads, IDLE_SECONDS, TimeUnit.SECONDS, queue, this::newThread);
+                new ThreadPoolExecutor(coreThreads, maxThreads, idleSeconds, TimeUnit.SECONDS, queue, this::newThread);
         pool.allowCoreThreadTimeOut(true);
     }
 
     /** Returns a pool that starts each task at once, so that one that hangs delays no other. Idle threads last 90 s, so it must be closed. */
     public static DaemonThreadPool unbounded(String name) {
-        DaemonThreadPool threads = new DaemonThreadPool(name, 0, Integer.MAX_VALUE, new SynchronousQueue<>());
-        threads.pool.setKeepAliveTime(LONG_IDLE_SECONDS, TimeUnit.SECONDS);
-        return threads;
+        return new DaemonThreadPool(name, 0, Integer.MAX_VALUE, LONG_IDLE_SECONDS, new SynchronousQueue<>());
     }
 
     /** Returns a pool in which tasks wait for one of its threads. Idle threads last 2 s. */
     public static DaemonThreadPool of(String name, int maxThreads) {
-        return new DaemonThreadPool(name, maxThreads, maxThreads, new LinkedBlockingQueue<>());
+        return new DaemonThreadPool(name, maxThreads, maxThreads, IDLE_SECONDS, new LinkedBlockingQueue<>());
+    }
+
+    /** Returns a pool as {@link #of} does, whose idle threads last 90 s, so it must be closed. */
+    public static DaemonThreadPool lasting(String name, int maxThreads) {
+        return new DaemonThreadPool(name, maxThreads, maxThreads, LONG_IDLE_SECONDS, new LinkedBlockingQueue<>());
     }
 
     @Override
     public void execute(Runnable task) {
         pool.execute(task);
+    }
+
+    /** Runs a task. Returns false if the pool is shut down, or the process has no thread left. */
+    public boolean tryExecute(Runnable task) {
+        try {
+            pool.execute(task);
+            return true;
+        } catch (RejectedExecutionException | OutOfMemoryError e) {
+            pool.remove(task); // The task may have been queued despite the error.
+            return false;
+        }
+    }
+
+    /** Returns how many tasks wait for a thread. */
+    public int waiting() {
+        return pool.getQueue().size();
+    }
+
+    /** Allows a bounded pool one more thread. */
+    public synchronized void grow() {
+        pool.setMaximumPoolSize(pool.getMaximumPoolSize() + 1);
+        pool.setCorePoolSize(pool.getCorePoolSize() + 1);
+    }
+
+    /** Undoes {@link #grow}. */
+    public synchronized void shrink() {
+        pool.setCorePoolSize(pool.getCorePoolSize() - 1);
+        pool.setMaximumPoolSize(pool.getMaximumPoolSize() - 1);
+    }
+
+    public boolean owns(Thread thread) {
+        return started().contains(thread);
+    }
+
+    public boolean isShutdown() {
+        return pool.isShutdown();
     }
 
     /** Reuses the numbers of ended threads, so that the names stay short. */

@@ -75,7 +75,7 @@ class JmxSourceTest {
         hanging.answer.countDown();
         await().untilAsserted(() -> assertThat(render(collector)).contains("a_depth{type=\"1\"} 5"));
         await().untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
-                .noneMatch(thread -> thread.getName().equals("outrigger-jmx")));
+                .noneMatch(thread -> thread.getName().startsWith("outrigger-jmx")));
     }
 
     @Test

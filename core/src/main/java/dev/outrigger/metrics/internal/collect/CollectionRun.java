@@ -1,5 +1,6 @@
 package dev.outrigger.metrics.internal.collect;
 
+import dev.outrigger.concurrent.DaemonThreadPool;
 import dev.outrigger.health.internal.HostCalls;
 import dev.outrigger.metrics.internal.model.FailedFamily;
 import dev.outrigger.metrics.internal.model.FamilyResult;
@@ -62,23 +63,19 @@ public final class CollectionRun {
         return run.outcome();
     }
 
-    /** Collects on new threads, which end with their last call. Only a wrapped source of MBeans needs that. */
+    /** Collects on new threads, which end with the collection or with their last call. Only a wrapped source of MBeans needs that. */
     static Outcome runWithin(SourceCalls<?> calls, Duration timeout) throws InterruptedException {
         long endNanos = System.nanoTime() + timeout.toNanos();
         CollectionRun run = new CollectionRun(
                 List.of(Source.neverPaused(calls)), NameFilter.everything(), timeout, System::nanoTime);
         CountDownLatch finished = new CountDownLatch(1);
-        Executor workers = work -> {
-            Runnable task = () -> {
-                work.run();
-                if (run.isFinished()) {
-                    finished.countDown();
-                }
-            };
-            Thread thread = new Thread(task, "outrigger-jmx");
-            thread.setDaemon(true);
-            thread.start();
-        };
+        DaemonThreadPool threads = DaemonThreadPool.unbounded("jmx");
+        Executor workers = work -> threads.execute(() -> {
+            work.run();
+            if (run.isFinished()) {
+                finished.countDown();
+            }
+        });
         try {
             workers.execute(run::work);
             while (!finished.await(TICK.toNanos(), TimeUnit.NANOSECONDS) && System.nanoTime() - endNanos < 0) {
@@ -87,6 +84,7 @@ public final class CollectionRun {
             run.stop(() -> true);
             return run.outcomes().get(0);
         } finally {
+            threads.shutdown();
             run.stop(() -> true);
             run.release();
         }

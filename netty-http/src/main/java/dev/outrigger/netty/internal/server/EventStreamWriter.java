@@ -36,7 +36,7 @@ final class EventStreamWriter implements BodyWriter {
 
     private final ResponseWriter responseWriter;
     private final Channel channel;
-    private final WorkerPool workers;
+    private final BoundedLane workers;
     private final CachedClock clock;
     private final boolean chunked;
     private final EventQueue queue;
@@ -51,7 +51,7 @@ final class EventStreamWriter implements BodyWriter {
     EventStreamWriter(
             ResponseWriter responseWriter,
             Channel channel,
-            WorkerPool workers,
+            BoundedLane workers,
             CachedClock clock,
             EventFeed feed,
             boolean chunked) {

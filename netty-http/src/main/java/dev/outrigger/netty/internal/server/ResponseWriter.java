@@ -190,7 +190,7 @@ final class ResponseWriter {
     }
 
     private void sendStream(StreamResponse stream) {
-        WorkerPool workers = context.workerPools().of(exchange.streamLane());
+        BoundedLane workers = context.workerPools().of(exchange.streamLane());
         if (exchange.isHead() || !EncodedResponse.hasBody(stream.status())) {
             exchange.setStatus(stream.status());
             sendHead(EncodedResponse.streamHead(stream, !exchange.isVersion10()));
@@ -210,7 +210,7 @@ final class ResponseWriter {
         } else if (!context.connections().allowsAnotherLongLived()) {
             sendTooManyLongLived();
         } else {
-            WorkerPool workers = context.workerPools().of(exchange.streamLane());
+            BoundedLane workers = context.workerPools().of(exchange.streamLane());
             writeBody(new EventStreamWriter(
                     this, channel, workers, context.clock(), events.feed(), !exchange.isVersion10()));
         }

@@ -8,19 +8,19 @@ public final class WorkerPools {
     static final int THREADS = 2;
     static final int MAX_QUEUED = 64;
 
-    private final WorkerPool scrape = new WorkerPool("scrape", THREADS, MAX_QUEUED);
-    private final WorkerPool ops = new WorkerPool("ops", THREADS, MAX_QUEUED);
+    private final BoundedLane scrape = new BoundedLane("scrape", THREADS, MAX_QUEUED);
+    private final BoundedLane ops = new BoundedLane("ops", THREADS, MAX_QUEUED);
 
     /** Never calls the host, so the status page also loads while the lanes hang. */
-    private final WorkerPool load;
+    private final BoundedLane load;
 
     /** Each connection can wait for one handler to load. */
     public WorkerPools(int maxConnections) {
-        this.load = new WorkerPool("load", 1, maxConnections);
+        this.load = new BoundedLane("load", 1, maxConnections);
     }
 
     /** Returns the pool of a lane; {@link Lane#LOOP} has none. */
-    public WorkerPool of(Lane lane) {
+    public BoundedLane of(Lane lane) {
         return switch (lane) {
             case SCRAPE -> scrape;
             case OPS -> ops;
@@ -29,7 +29,7 @@ public final class WorkerPools {
     }
 
     /** Returns the pool that loads handlers for the event loop. */
-    WorkerPool loader() {
+    BoundedLane loader() {
         return load;
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-final class WorkerPoolTest {
+final class BoundedLaneTest {
 
     @Test
     void aRequestForWhichThereIsNoThreadIsRefused() {
@@ -14,7 +14,7 @@ final class WorkerPoolTest {
                 throw new OutOfMemoryError("unable to create native thread");
             }
         };
-        WorkerPool pool = new WorkerPool("test", 1, 1);
+        BoundedLane pool = new BoundedLane("test", 1, 1);
         limit.set("reached");
         try {
             assertThat(pool.tryExecute(() -> {})).isFalse();
