@@ -56,7 +56,7 @@
     <!-- MBeans have attributes of the type Date. -->
     <module name="SuppressionSingleFilter">
         <property name="checks" value="IllegalType"/>
-        <property name="files" value="[/\\]LeafWalk\.java"/>
+        <property name="files" value="[/\\]RuleBeanReader\.java"/>
     </module>
     <!-- Files that are older than the check of their module, and do not pass it. Never add one. -->
     <module name="SuppressionSingleFilter">

@@ -16,16 +16,19 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.management.InstanceNotFoundException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import javax.management.openmbean.CompositeData;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -217,7 +220,7 @@ final class RuleBeanReader {
         Map<String, String> now = new LinkedHashMap<>();
         for (Value each : values) {
             if (each.value() != null && labelAttributes.contains(each.slot().name())) {
-                now.put(each.slot().name(), JmxValues.text(each.value()));
+                now.put(each.slot().name(), ValueWalk.text(each.value()));
             }
         }
         if (!now.equals(labels)) {
@@ -239,8 +242,10 @@ final class RuleBeanReader {
         }
     }
 
-    /** Records one read. While the series are those of the read before, it stores only their numbers. */
-    private final class Recorder extends LeafWalk {
+    /** Records one read, with the values that jmx_exporter finds. While the series are those of the read before, it stores only their numbers. */
+    private final class Recorder extends ValueWalk<RuleCacheNode> {
+
+        private static final double MILLIS = 1_000;
 
         private final @Nullable Layout before = layout;
         private final List<Series> expected = before == null ? List.of() : before.series;
@@ -258,7 +263,41 @@ final class RuleBeanReader {
         private @Nullable Slot attribute;
 
         @Override
-        void value(RuleCacheNode node, Object value) {
+        boolean take(RuleCacheNode node, @Nullable Object value) {
+            if (value instanceof Number || value instanceof String || value instanceof Boolean) {
+                node.forgetItems();
+                node.forgetRows();
+                applyRules(node, value);
+                return true;
+            }
+            return false;
+        }
+
+        @Override
+        List<Item<RuleCacheNode>> items(RuleCacheNode node, CompositeData composite, List<String> index) {
+            return node.items(composite.getCompositeType(), index);
+        }
+
+        @Override
+        Function<CompositeData, RuleCacheNode> rows(RuleCacheNode table, List<String> index) {
+            varies = true; // The next scrape may find other rows.
+            return table.rows(index);
+        }
+
+        @Override
+        @SuppressWarnings("JavaUtilDate")
+        void other(RuleCacheNode node, @Nullable Object value) {
+            if (value instanceof Date date) {
+                visit(node, date.getTime() / MILLIS);
+            } else if (value != null && value.getClass().isEnum()) { // Not so for a constant with a body.
+                visit(node, value.toString());
+            } else {
+                node.forgetRows();
+                skip(node.leaf, value);
+            }
+        }
+
+        private void applyRules(RuleCacheNode node, Object value) {
             RuleCache cache = node.cache(rules);
             RuleOutcome outcome = cache.apply(value);
             if (outcome instanceof Series series && !labels.isEmpty()) {
@@ -283,8 +322,7 @@ final class RuleBeanReader {
         }
 
         /** As in jmx_exporter, an item of an unsupported class excludes the attribute that has the name of the item. */
-        @Override
-        void other(Leaf leaf, @Nullable Object value) {
+        private void skip(Leaf leaf, @Nullable Object value) {
             if (value == null) {
                 varies = true;
             } else if (value.getClass().isArray()) {
@@ -298,13 +336,8 @@ final class RuleBeanReader {
         }
 
         @Override
-        void table() {
-            varies = true;
-        }
-
-        @Override
-        void fault(Leaf leaf, Throwable cause) {
-            fail(name + " " + (attribute == null ? leaf.attribute() : attribute.name()), cause);
+        void fault(RuleCacheNode node, Throwable cause) {
+            fail(name + " " + (attribute == null ? node.leaf.attribute() : attribute.name()), cause);
         }
 
         /** Keeps the first error of an attribute. */
