@@ -12,6 +12,9 @@ import java.util.List;
  * <p>Called on a scrape thread, once for all scrapes that wait at that moment, and never by two threads at the same time. If a source
  * throws, or does not return within the timeout of the scrape, its families are missing from that scrape and the error is counted. It is
  * not called again before it returns. If a source or a family is slow, other threads go on with the next ones.
+ *
+ * <p>A source may wrap one of this library, and return any of its families unchanged. It cannot read their {@linkplain MetricFamily#samples
+ * samples}: that throws an {@link IllegalArgumentException}.
  */
 @FunctionalInterface
 public interface MetricsSource {

@@ -81,13 +81,12 @@ class RegistryDifferentialTest {
     }
 
     @Test
-    void aHostThatWrapsTheFamiliesOfARegistryGetsAllTheirSamples() {
+    void aHostThatPassesOnTheFamiliesOfARegistryServesAllTheirSamples() {
         for (int seed = 0; seed < REGISTRIES; seed++) {
-            for (MetricFamily family : SimpleclientSource.of(new OddRegistries(seed).simpleclient())
-                    .collect()) {
-                MetricFamily wrapped = MetricFamily.of(family.type(), family.name(), family.help(), family::samples);
-                assertThat(series(wrapped)).as("seed %d", seed).hasSameSizeAs(series(family));
-            }
+            MetricsSource source = SimpleclientSource.of(new OddRegistries(seed).simpleclient());
+            assertThat(series(MetricsSource.named(source.name(), source::collect)))
+                    .as("seed %d", seed)
+                    .containsExactlyElementsOf(series(source));
         }
     }
 
@@ -101,9 +100,8 @@ class RegistryDifferentialTest {
         }
     }
 
-    private static List<String> series(MetricFamily family) {
-        MetricsSnapshot collected = MetricsCollector.of("x", List.of(MetricsSource.of("s", List.of(family))))
-                .collect();
+    private static List<String> series(MetricsSource source) {
+        MetricsSnapshot collected = MetricsCollector.of("x", List.of(source)).collect();
         return ScrapedSeries.ofText(MetricsRenderer.bytes(collected, ExpositionFormat.TEXT_0_0_4));
     }
 

@@ -228,6 +228,21 @@ class RuleFamiliesTest {
         assertThat(beans.scrape()).contains("\nv_total 1\n", "\njmx_scrape_error 0\n");
     }
 
+    @Test
+    void aSourceThatCopiesItsFamiliesGetsAnErrorThatSaysWhatToDo() throws Exception {
+        beans.add("m:type=M", "V", 1);
+        JmxSource source = beans.all.withRules(rules(rule("<>V", "v")).build());
+        beans.serve(() -> source.collect().stream()
+                .filter(family -> family.name().equals("v"))
+                .map(family -> MetricFamily.of(family.type(), "copy", family.help(), family::samples))
+                .toList());
+
+        assertThat(beans.scrape())
+                .contains("_scrape_errors_total{source=\"source\"} 1\n")
+                .doesNotContain("copy");
+        assertThat(cause(0)).contains("Return the family unchanged from your source.");
+    }
+
     private String cause(int event) {
         return log.lines().get(event).split("left out of the scrape\\. | source=", 3)[1];
     }

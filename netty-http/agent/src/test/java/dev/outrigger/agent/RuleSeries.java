@@ -3,9 +3,9 @@ package dev.outrigger.agent;
 import dev.outrigger.metrics.JmxRules;
 import dev.outrigger.metrics.JmxSource;
 import dev.outrigger.metrics.MetricFamily;
-import dev.outrigger.metrics.SampleCursor;
-import dev.outrigger.metrics.SampleWriter;
-import java.lang.reflect.Proxy;
+import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.metrics.internal.model.Sample;
+import dev.outrigger.metrics.internal.model.SampleReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,27 +45,21 @@ final class RuleSeries {
         List<String> lines = new ArrayList<>();
         for (MetricFamily family : JmxSource.of(server, "*:*").withRules(rules).collect()) {
             String start = family.type().name().toLowerCase(Locale.ROOT) + " " + family.name();
-            SampleWriter writer = (SampleWriter) Proxy.newProxyInstance(
-                    SampleWriter.class.getClassLoader(),
-                    new Class<?>[] {SampleWriter.class},
-                    (proxy, method, sample) -> lines.add(start + labelsAndValue(sample)));
-            SampleCursor samples = family.samples();
-            boolean more = !family.name().startsWith("jmx_");
-            while (more) {
-                more = samples.writeNext(writer);
+            if (family instanceof Family collected && !family.name().startsWith("jmx_")) {
+                SampleReader samples = collected.read(loss -> lines.add(loss.toString()));
+                for (Sample sample = samples.next(); sample != null; sample = samples.next()) {
+                    lines.add(start + labelsAndValue(sample));
+                }
             }
         }
         return lines.stream().sorted().toList();
     }
 
-    /** Takes the arguments of {@link SampleWriter#sample}. */
-    private static String labelsAndValue(Object[] sample) {
-        List<?> names = (List<?>) sample[1];
-        List<?> values = (List<?>) sample[2];
+    private static String labelsAndValue(Sample sample) {
         StringJoiner labels = new StringJoiner(",", "{", "}").setEmptyValue("");
-        for (int i = 0; i < names.size(); i++) {
-            labels.add(names.get(i) + "=\"" + values.get(i) + "\"");
+        for (int i = 0; i < sample.labelCount(); i++) {
+            labels.add(sample.labelName(i, false) + "=\"" + sample.labelValue(i) + "\"");
         }
-        return labels + " " + sample[3];
+        return labels + " " + sample.value;
     }
 }

@@ -3,9 +3,7 @@ package dev.outrigger.metrics.internal.model;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.SampleCursor;
 import dev.outrigger.metrics.SampleSuffix;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A metric family, whatever its source. Repairs turn one family into others, and writers read them. Immutable.
@@ -69,22 +67,10 @@ public record Family(FamilyMetadata metadata, Samples content, boolean fromRegis
         return metadata.unit();
     }
 
-    /** Only for a host that wraps a source. If a sample is invalid, the cursor throws after the last valid one. */
+    /** Refuses, so that a host that copies this family gets an error in its scrape, and not a family without samples. */
     @Override
     public SampleCursor samples() {
-        AtomicReference<@Nullable Throwable> loss = new AtomicReference<>();
-        SampleReader reader = read(loss::set);
-        return out -> {
-            for (Sample sample = reader.next(); sample != null; sample = reader.next()) {
-                sample.writeTo(out);
-                if (reader.isAtEndOfStep()) {
-                    return true;
-                }
-            }
-            if (loss.get() != null) {
-                throw new IllegalArgumentException("invalid sample in " + name(), loss.get());
-            }
-            return false;
-        };
+        throw new UnservableException("The samples of " + name() + " come from a source of Outrigger, so only the"
+                + " sidecar can read them. Return the family unchanged from your source.");
     }
 }

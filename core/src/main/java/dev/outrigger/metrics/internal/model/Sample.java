@@ -3,12 +3,9 @@ package dev.outrigger.metrics.internal.model;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.metrics.Exemplar;
-import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.SampleExtras;
 import dev.outrigger.metrics.SampleSuffix;
 import dev.outrigger.metrics.SampleWriter;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -112,25 +109,6 @@ public final class Sample {
             index--;
         }
         return index;
-    }
-
-    /** Passes a sample of a registry or an MBean to the host. */
-    void writeTo(SampleWriter out) {
-        List<String> names = new ArrayList<>();
-        List<String> values = new ArrayList<>();
-        for (int i = 0; i < labelCount(); i++) {
-            names.add(labelName(i, false));
-            values.add(labelValue(i));
-        }
-        if (typed) {
-            out.value(Labels.of(names, values), value);
-        } else if (suffix == null) {
-            out.other(requireNonNull(otherName), names, values, value, extras());
-        } else if (extras == null) {
-            out.sample(suffix, names, values, value);
-        } else {
-            out.sample(suffix, names, values, value, extras);
-        }
     }
 
     private static boolean isValid(Exemplar exemplar) {

@@ -44,10 +44,6 @@ public abstract class SampleReader {
         return position == 1;
     }
 
-    final boolean isAtEndOfStep() {
-        return position == size;
-    }
-
     /**
      * Adds the next sample, or none, or all of the next series with its buckets, quantiles or states first. If it throws
      * an exception, the samples of this step are lost, and the next call must go on behind them.
