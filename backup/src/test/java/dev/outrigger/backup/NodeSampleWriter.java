@@ -3,7 +3,7 @@ package dev.outrigger.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.directory.DirectoryTables;
-import dev.outrigger.backup.directory.TestVolume;
+import dev.outrigger.backup.internal.directory.TestVolume;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.MemoryStore;

@@ -3,7 +3,7 @@ package dev.outrigger.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.directory.DirectoryTables;
-import dev.outrigger.backup.directory.TestVolume;
+import dev.outrigger.backup.internal.directory.TestVolume;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.NeedsUnix;

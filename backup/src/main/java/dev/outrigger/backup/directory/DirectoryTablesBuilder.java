@@ -2,16 +2,15 @@ package dev.outrigger.backup.directory;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.internal.host.StoppedTablesOwner;
+import dev.outrigger.backup.internal.directory.DirectorySettings;
+import dev.outrigger.backup.internal.directory.TableDirectories;
 import dev.outrigger.backup.spi.TableName;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -26,37 +25,15 @@ import java.util.function.Predicate;
  * <p>Each method replaces the value of an earlier call, and nothing is opened before {@link #open()}. A builder is not
  * thread-safe.
  */
-@SuppressWarnings("exports") // The superclass has no member that a host can see.
-public final class DirectoryTablesBuilder extends StoppedTablesOwner {
+public final class DirectoryTablesBuilder {
 
-    static final Duration DEFAULT_CHECKPOINT_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration MAX_CHECKPOINT_TIMEOUT = Duration.ofDays(365);
 
-    final Path root;
-    final boolean isOneTable;
-    final DirectoryTables.TableAction closer;
-    final DirectoryTables.TableAction opener;
-    Optional<Function<? super TableName, ? extends Lock>> writeLock = Optional.empty();
-    Predicate<String> changedInPlace = file -> false;
-    Predicate<String> appendOnly = file -> false;
-    Predicate<String> immutable = file -> false;
-    Optional<Predicate<String>> tables = Optional.empty();
-    Path process = Path.of("/proc/self"); // Tests replace it to simulate other systems.
-    Predicate<String> excluded = file -> false;
-    Optional<DirectoryTables.Fingerprint> fingerprint = Optional.empty();
-    Optional<DirectoryTables.Checkpoint> checkpoint = Optional.empty();
-    Duration checkpointTimeout = DEFAULT_CHECKPOINT_TIMEOUT;
-    LongSupplier nanoTime = System::nanoTime; // Tests move the time of checkpoints, and fill the volume.
-    Function<Path, File> volume = directory -> new File(directory.toString());
-    TableDirectorySwap.StepListener listener = TableDirectorySwap.StepListener.NONE;
+    final DirectorySettings settings;
 
     DirectoryTablesBuilder(
             Path root, boolean isOneTable, DirectoryTables.TableAction closer, DirectoryTables.TableAction opener) {
-        super(steps -> StoppedDataDirectory.find(root, isOneTable, steps));
-        this.root = requireNonNull(root, "root").toAbsolutePath();
-        this.isOneTable = isOneTable;
-        this.closer = requireNonNull(closer, "closer");
-        this.opener = requireNonNull(opener, "opener");
+        this.settings = new DirectorySettings(root, isOneTable, closer, opener);
     }
 
     /**
@@ -78,7 +55,7 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
      * @param action writes a consistent copy of a table
      */
     public DirectoryTablesBuilder checkpoint(DirectoryTables.Checkpoint action) {
-        this.checkpoint = Optional.of(requireNonNull(action, "action"));
+        settings.checkpoint = Optional.of(requireNonNull(action, "action"));
         return this;
     }
 
@@ -97,7 +74,7 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
             throw new IllegalArgumentException(
                     "checkpointTimeout: " + timeout + " (expected: > 0, and at most 365 days)");
         }
-        this.checkpointTimeout = timeout;
+        settings.checkpointTimeout = timeout;
         return this;
     }
 
@@ -116,7 +93,7 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
      *     tables
      */
     public DirectoryTablesBuilder writeLock(Function<? super TableName, ? extends Lock> lockOf) {
-        this.writeLock = Optional.of(requireNonNull(lockOf, "lockOf"));
+        settings.writeLock = Optional.of(requireNonNull(lockOf, "lockOf"));
         return this;
     }
 
@@ -132,7 +109,7 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
      * @param isChanged receives the path of a file within its table, with {@code /} as the separator
      */
     public DirectoryTablesBuilder changedInPlace(Predicate<String> isChanged) {
-        this.changedInPlace = requireNonNull(isChanged, "isChanged");
+        settings.changedInPlace = requireNonNull(isChanged, "isChanged");
         return this;
     }
 
@@ -148,7 +125,7 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
      * @param isAppendOnly receives the path of a file within its table, with {@code /} as the separator
      */
     public DirectoryTablesBuilder appendOnly(Predicate<String> isAppendOnly) {
-        this.appendOnly = requireNonNull(isAppendOnly, "isAppendOnly");
+        settings.appendOnly = requireNonNull(isAppendOnly, "isAppendOnly");
         return this;
     }
 
@@ -176,7 +153,7 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
      * @param isImmutable receives the path of a file within its table, with {@code /} as the separator
      */
     public DirectoryTablesBuilder immutable(Predicate<String> isImmutable) {
-        this.immutable = requireNonNull(isImmutable, "isImmutable");
+        settings.immutable = requireNonNull(isImmutable, "isImmutable");
         return this;
     }
 
@@ -194,11 +171,11 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
      * @throws IllegalStateException if this builder is from {@link DirectoryTables#oneTable}
      */
     public DirectoryTablesBuilder tables(Predicate<String> isTable) {
-        if (isOneTable) {
+        if (settings.isOneTable) {
             throw new IllegalStateException("A builder from oneTable() has only one table, so tables() cannot be set."
                     + " Use excluded() to leave out a part of the table.");
         }
-        this.tables = Optional.of(requireNonNull(isTable, "isTable"));
+        settings.tables = Optional.of(requireNonNull(isTable, "isTable"));
         return this;
     }
 
@@ -215,7 +192,7 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
      * @param isExcluded receives the path of a file or directory within its table, with {@code /} as the separator
      */
     public DirectoryTablesBuilder excluded(Predicate<String> isExcluded) {
-        this.excluded = requireNonNull(isExcluded, "isExcluded");
+        settings.excluded = requireNonNull(isExcluded, "isExcluded");
         return this;
     }
 
@@ -229,21 +206,7 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
      * @param newFingerprint returns a short text about the content of a table, such as the number of its records
      */
     public DirectoryTablesBuilder fingerprint(DirectoryTables.Fingerprint newFingerprint) {
-        this.fingerprint = Optional.of(requireNonNull(newFingerprint, "newFingerprint"));
-        return this;
-    }
-
-    boolean isImmutable(String file) {
-        return immutable.test(file) && !changedInPlace.test(file);
-    }
-
-    Optional<String> fingerprintOf(Path table) throws Exception {
-        return fingerprint.isPresent() ? Optional.of(fingerprint.get().of(table)) : Optional.empty();
-    }
-
-    /** Sets a listener for the steps of a restore, which tests use to stop at each one. */
-    DirectoryTablesBuilder stepListener(TableDirectorySwap.StepListener steps) {
-        this.listener = steps;
+        settings.fingerprint = Optional.of(requireNonNull(newFingerprint, "newFingerprint"));
         return this;
     }
 
@@ -263,9 +226,6 @@ public final class DirectoryTablesBuilder extends StoppedTablesOwner {
      *     table has two versions because the host has created it again before this call
      */
     public DirectoryTables open() throws IOException {
-        DataDirectory data = isOneTable ? SingleTableDirectory.open(this) : MultiTableDirectory.open(this);
-        DirectoryTables opened = new DirectoryTables(this, data);
-        opened.recover();
-        return opened;
+        return new DirectoryTables(TableDirectories.open(settings));
     }
 }

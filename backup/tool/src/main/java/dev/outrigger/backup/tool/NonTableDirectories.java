@@ -2,8 +2,8 @@ package dev.outrigger.backup.tool;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.outrigger.backup.internal.directory.StoppedTables;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.host.StoppedTables;
 import dev.outrigger.file.internal.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.directory.StoppedTables;
 import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.host.SetAsideDirectory;
-import dev.outrigger.backup.internal.host.StoppedTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.file.internal.FileTree;

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.tool;
 
+import dev.outrigger.backup.internal.directory.StoppedTables;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.WriterName;
-import dev.outrigger.backup.internal.host.StoppedTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.internal.host.UnfinishedRestore;
 import dev.outrigger.backup.spi.RestoreId;

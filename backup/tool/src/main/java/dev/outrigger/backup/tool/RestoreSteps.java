@@ -2,9 +2,9 @@ package dev.outrigger.backup.tool;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.outrigger.backup.internal.directory.StoppedTables;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.host.SetAsideDirectory;
-import dev.outrigger.backup.internal.host.StoppedTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.internal.host.UnfinishedRestore;
 import dev.outrigger.backup.internal.operation.verify.BackupPart;

@@ -5,9 +5,9 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.directory.StagingDirectory;
+import dev.outrigger.backup.internal.directory.StoppedTables;
 import dev.outrigger.backup.internal.format.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.host.StagedTableAttributes;
-import dev.outrigger.backup.internal.host.StoppedTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.internal.host.UnfinishedRestore;
 import dev.outrigger.backup.internal.operation.verify.BackupPart;

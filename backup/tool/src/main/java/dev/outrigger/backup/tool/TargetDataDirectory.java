@@ -1,8 +1,6 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.directory.DirectoryTables;
-import dev.outrigger.backup.directory.DirectoryTables.TableAction;
-import dev.outrigger.backup.internal.host.StoppedTables;
+import dev.outrigger.backup.internal.directory.StoppedTables;
 import dev.outrigger.backup.internal.host.UnfinishedRestore;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.FileLocation;
@@ -27,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TargetDataDirectory implements AutoCloseable {
 
-    private static final TableAction NONE = table -> {};
     private static final List<TableName> ONE_TABLE = List.of(new TableName("data"));
     private static final String WITH_REPLACE =
             ". The directory already has tables: add --replace to replace them; the tool then moves them aside";
@@ -63,11 +60,7 @@ final class TargetDataDirectory implements AutoCloseable {
 
     private static StoppedTables tables(Path directory, boolean isOneTable, Consumer<String> steps) {
         try {
-            return StoppedTables.of(
-                    isOneTable
-                            ? DirectoryTables.oneTable(directory, NONE, NONE)
-                            : DirectoryTables.builder(directory, NONE, NONE),
-                    steps);
+            return StoppedTables.find(directory, isOneTable, steps);
         } catch (IOException e) {
             throw new ToolException(
                     ExitCode.USAGE,

@@ -3,7 +3,7 @@ package dev.outrigger.backup.tool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.directory.DirectoryTables;
-import dev.outrigger.backup.internal.host.StoppedTables;
+import dev.outrigger.backup.internal.directory.StoppedTables;
 import dev.outrigger.testing.TmpfsMount;
 import java.nio.file.Files;
 import java.nio.file.Path;

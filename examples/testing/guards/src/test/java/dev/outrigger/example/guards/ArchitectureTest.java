@@ -57,7 +57,7 @@ class ArchitectureTest {
         BACKUP_DISK("backup.internal.disk.."),
         BACKUP_HOST("backup.internal.host..", "backup.[spi|store].."),
         BACKUP_FORMAT("backup.internal.format.."),
-        BACKUP_CONTEXT("backup.internal.context..", "backup.directory.."),
+        BACKUP_CONTEXT("backup.internal.context..", "backup.internal.directory..", "backup.directory.."),
         BACKUP_REPOSITORY("backup.internal.repository.."),
         BACKUP_OPERATION("backup.internal.operation.."),
         BACKUP_JOB("backup.internal.job.."),
