@@ -89,34 +89,15 @@
         <logback.version>1.6.10</logback.version>
         <jna.version>5.19.1</jna.version>
         <netty.version>4.2.22.Final</netty.version>
-        <picocli.version>4.7.7</picocli.version>
-        <progressbar.version>0.10.2</progressbar.version>
-        <!-- The newest that includes ratis-metrics-default. -->
-        <ratis.version>3.3.0</ratis.version>
-        <rocksdb.version>11.14.0</rocksdb.version>
         <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
         <simpleclient.version>0.16.0</simpleclient.version>
         <slf4j.version>2.0.20</slf4j.version>
-        <snakeyaml.version>2.7</snakeyaml.version>
         <zstd-jni.version>1.6.0-3</zstd-jni.version>
 
-        <archunit.version>1.5.1</archunit.version>
-        <asm.version>9.11.1</asm.version>
         <assertj.version>3.27.7</assertj.version>
         <awaitility.version>4.4.1</awaitility.version>
-        <axe-core.version>4.14.1</axe-core.version>
-        <!-- Only the reference of a test. Schedules do not use it, since it leaves out a time that daylight saving skips. -->
-        <cron-utils.version>9.2.1</cron-utils.version>
-        <envoy-api.version>1.0.49</envoy-api.version>
-        <jmx-exporter.version>1.0.1</jmx-exporter.version>
-        <jmh.version>1.37</jmh.version>
-        <json-schema-validator.version>3.0.9</json-schema-validator.version>
         <junit.version>6.1.3</junit.version>
-        <kubernetes-client.version>8.0.0</kubernetes-client.version>
-        <protobuf-java-util.version>3.25.1</protobuf-java-util.version>
-        <swagger-parser.version>2.1.49</swagger-parser.version>
         <s3proxy.version>4.4.0</s3proxy.version>
-        <selenium.version>4.55.0</selenium.version>
 
         <checkstyle.version>14.6.0</checkstyle.version>
         <error-prone.version>2.54.0</error-prone.version>
@@ -138,8 +119,6 @@
         <install-plugin.version>3.2.0</install-plugin.version>
         <jar-plugin.version>3.5.1</jar-plugin.version>
         <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
-        <!-- It never runs: the tool takes the standard texts of licences from its jar. -->
-        <license-plugin.version>2.11.1</license-plugin.version>
         <resources-plugin.version>3.5.0</resources-plugin.version>
         <shade-plugin.version>3.6.2</shade-plugin.version>
         <site-plugin.version>3.22.0</site-plugin.version>
@@ -168,16 +147,6 @@
             <dependency>
                 <groupId>dev.outrigger</groupId>
                 <artifactId>outrigger-backup</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>dev.outrigger</groupId>
-                <artifactId>outrigger-backup-tool</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>dev.outrigger</groupId>
-                <artifactId>outrigger-example-kv-node</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -216,46 +185,6 @@
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>
-            <!-- kv-node shows a host that names netty-all, as many do. Whole, that is 50 jars and 18 MB. Without what no route here
-                 needs, its codecs above all, it is 11 jars and 3 MB. -->
-            <dependency>
-                <groupId>io.netty</groupId>
-                <artifactId>netty-all</artifactId>
-                <version>${netty.version}</version>
-                <exclusions>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-compression</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-dns</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-haproxy</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-http2</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-http3</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-memcache</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-mqtt</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-redis</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-smtp</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-socks</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-stomp</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-xml</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-protobuf</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-marshalling</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-classes-quic</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-native-quic</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-handler-proxy</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-handler-ssl-ocsp</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-pkitesting</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-resolver-dns</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-resolver-dns-classes-macos</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-resolver-dns-native-macos</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-rxtx</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-sctp</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-udt</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-classes-kqueue</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-kqueue</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-classes-io_uring</artifactId></exclusion>
-                    <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-io_uring</artifactId></exclusion>
-                </exclusions>
-            </dependency>
             <dependency>
                 <groupId>io.prometheus</groupId>
                 <artifactId>prometheus-metrics-bom</artifactId>
@@ -271,16 +200,6 @@
             <dependency>
                 <groupId>io.prometheus</groupId>
                 <artifactId>simpleclient_common</artifactId>
-                <version>${simpleclient.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.prometheus</groupId>
-                <artifactId>simpleclient_hotspot</artifactId>
-                <version>${simpleclient.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.prometheus</groupId>
-                <artifactId>simpleclient_httpserver</artifactId>
                 <version>${simpleclient.version}</version>
             </dependency>
             <!-- Tar as other programs write it: PAX, long names, lengths beyond 8 GiB. -->
@@ -308,53 +227,11 @@
             </dependency>
 
             <dependency>
-                <groupId>info.picocli</groupId>
-                <artifactId>picocli</artifactId>
-                <version>${picocli.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>me.tongfei</groupId>
-                <artifactId>progressbar</artifactId>
-                <version>${progressbar.version}</version>
-            </dependency>
-
-            <dependency>
                 <groupId>ch.qos.logback</groupId>
                 <artifactId>logback-classic</artifactId>
                 <version>${logback.version}</version>
             </dependency>
-            <!-- Raft that others run in production: elections, logs, snapshots and changes of members are not to be written once more. -->
-            <dependency>
-                <groupId>org.apache.ratis</groupId>
-                <artifactId>ratis-server</artifactId>
-                <version>${ratis.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>org.apache.ratis</groupId>
-                <artifactId>ratis-client</artifactId>
-                <version>${ratis.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>org.apache.ratis</groupId>
-                <artifactId>ratis-grpc</artifactId>
-                <version>${ratis.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>org.apache.ratis</groupId>
-                <artifactId>ratis-metrics-default</artifactId>
-                <version>${ratis.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>org.rocksdb</groupId>
-                <artifactId>rocksdbjni</artifactId>
-                <version>${rocksdb.version}</version>
-            </dependency>
 
-            <dependency>
-                <groupId>com.tngtech.archunit</groupId>
-                <artifactId>archunit</artifactId>
-                <version>${archunit.version}</version>
-            </dependency>
             <dependency>
                 <groupId>org.assertj</groupId>
                 <artifactId>assertj-bom</artifactId>
@@ -368,21 +245,11 @@
                 <version>${awaitility.version}</version>
             </dependency>
             <dependency>
-                <groupId>com.cronutils</groupId>
-                <artifactId>cron-utils</artifactId>
-                <version>${cron-utils.version}</version>
-            </dependency>
-            <dependency>
                 <groupId>org.junit</groupId>
                 <artifactId>junit-bom</artifactId>
                 <version>${junit.version}</version>
                 <type>pom</type>
                 <scope>import</scope>
-            </dependency>
-            <dependency>
-                <groupId>org.openjdk.jmh</groupId>
-                <artifactId>jmh-core</artifactId>
-                <version>${jmh.version}</version>
             </dependency>
         </dependencies>
     </dependencyManagement>
@@ -683,42 +550,6 @@
     </build>
 
     <profiles>
-        <!-- A misspelt example would otherwise run nothing and succeed. -->
-        <profile>
-            <id>named-example</id>
-            <activation>
-                <property>
-                    <name>example</name>
-                </property>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-enforcer-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>example</id>
-                                <goals>
-                                    <goal>enforce</goal>
-                                </goals>
-                                <inherited>false</inherited>
-                                <configuration>
-                                    <rules>
-                                        <requireProperty>
-                                            <property>example</property>
-                                            <regex>minimal|kv-node|raft-kv|log-store</regex>
-                                            <regexMessage>example: ${example} (expected: minimal, kv-node, raft-kv or log-store)</regexMessage>
-                                        </requireProperty>
-                                    </rules>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-
         <!-- A test that is asked for with -Dtest or -Dgroups runs whatever its level is. -->
         <profile>
             <id>named-test</id>

@@ -17,6 +17,9 @@
 
     <properties>
         <skipPublishing>false</skipPublishing>
+
+        <!-- Only the reference of a test. Schedules do not use it, since it leaves out a time that daylight saving skips. -->
+        <cron-utils.version>9.2.1</cron-utils.version>
     </properties>
 
     <dependencies>
@@ -73,6 +76,7 @@
         <dependency>
             <groupId>com.cronutils</groupId>
             <artifactId>cron-utils</artifactId>
+            <version>${cron-utils.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>

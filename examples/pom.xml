@@ -27,6 +27,41 @@
     </modules>
 
     <profiles>
+        <!-- A misspelt example would otherwise run nothing and succeed. -->
+        <profile>
+            <id>named-example</id>
+            <activation>
+                <property>
+                    <name>example</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>example</id>
+                                <goals>
+                                    <goal>enforce</goal>
+                                </goals>
+                                <inherited>false</inherited>
+                                <configuration>
+                                    <rules>
+                                        <requireProperty>
+                                            <property>example</property>
+                                            <regex>minimal|kv-node|raft-kv|log-store</regex>
+                                            <regexMessage>example: ${example} (expected: minimal, kv-node, raft-kv or log-store)</regexMessage>
+                                        </requireProperty>
+                                    </rules>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <!-- Needs about 40 libraries for its tests. In a profile, since exec:java resolves the test dependencies of all modules: otherwise the
              quick start would download them. -->
         <profile>
@@ -120,5 +155,121 @@
 
     <properties>
         <maven.javadoc.skip>true</maven.javadoc.skip>
+
+        <archunit.version>1.5.1</archunit.version>
+        <asm.version>9.11.1</asm.version>
+        <axe-core.version>4.14.1</axe-core.version>
+        <envoy-api.version>1.0.49</envoy-api.version>
+        <jmx-exporter.version>1.0.1</jmx-exporter.version>
+        <jmh.version>1.37</jmh.version>
+        <json-schema-validator.version>3.0.9</json-schema-validator.version>
+        <kubernetes-client.version>8.0.0</kubernetes-client.version>
+        <protobuf-java-util.version>3.25.1</protobuf-java-util.version>
+        <!-- The newest that includes ratis-metrics-default. -->
+        <ratis.version>3.3.0</ratis.version>
+        <rocksdb.version>11.14.0</rocksdb.version>
+        <selenium.version>4.55.0</selenium.version>
+        <swagger-parser.version>2.1.49</swagger-parser.version>
     </properties>
+
+    <dependencyManagement>
+        <dependencies>
+            <dependency>
+                <groupId>dev.outrigger</groupId>
+                <artifactId>outrigger-backup-tool</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.outrigger</groupId>
+                <artifactId>outrigger-example-kv-node</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <!-- kv-node shows a host that names netty-all, as many do. Whole, that is 50 jars and 18 MB. Without what no route here
+                 needs, its codecs above all, it is 11 jars and 3 MB. -->
+            <dependency>
+                <groupId>io.netty</groupId>
+                <artifactId>netty-all</artifactId>
+                <version>${netty.version}</version>
+                <exclusions>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-compression</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-dns</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-haproxy</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-http2</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-http3</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-memcache</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-mqtt</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-redis</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-smtp</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-socks</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-stomp</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-xml</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-protobuf</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-marshalling</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-classes-quic</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-native-quic</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-handler-proxy</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-handler-ssl-ocsp</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-pkitesting</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-resolver-dns</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-resolver-dns-classes-macos</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-resolver-dns-native-macos</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-rxtx</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-sctp</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-udt</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-classes-kqueue</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-kqueue</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-classes-io_uring</artifactId></exclusion>
+                    <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-io_uring</artifactId></exclusion>
+                </exclusions>
+            </dependency>
+            <dependency>
+                <groupId>io.prometheus</groupId>
+                <artifactId>simpleclient_hotspot</artifactId>
+                <version>${simpleclient.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.prometheus</groupId>
+                <artifactId>simpleclient_httpserver</artifactId>
+                <version>${simpleclient.version}</version>
+            </dependency>
+            <!-- Raft that others run in production: elections, logs, snapshots and changes of members are not to be written once more. -->
+            <dependency>
+                <groupId>org.apache.ratis</groupId>
+                <artifactId>ratis-server</artifactId>
+                <version>${ratis.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.ratis</groupId>
+                <artifactId>ratis-client</artifactId>
+                <version>${ratis.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.ratis</groupId>
+                <artifactId>ratis-grpc</artifactId>
+                <version>${ratis.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.ratis</groupId>
+                <artifactId>ratis-metrics-default</artifactId>
+                <version>${ratis.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.rocksdb</groupId>
+                <artifactId>rocksdbjni</artifactId>
+                <version>${rocksdb.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.tngtech.archunit</groupId>
+                <artifactId>archunit</artifactId>
+                <version>${archunit.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.openjdk.jmh</groupId>
+                <artifactId>jmh-core</artifactId>
+                <version>${jmh.version}</version>
+            </dependency>
+        </dependencies>
+    </dependencyManagement>
 </project>

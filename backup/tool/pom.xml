@@ -22,6 +22,11 @@
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <tool.jar>${project.build.directory}/outrigger-backup-tool.jar</tool.jar>
         <licenses.directory>${project.build.outputDirectory}/META-INF/licenses</licenses.directory>
+
+        <picocli.version>4.7.7</picocli.version>
+        <progressbar.version>0.10.2</progressbar.version>
+        <!-- It never runs: the tool takes the standard texts of licences from its jar. -->
+        <license-plugin.version>2.11.1</license-plugin.version>
     </properties>
 
     <dependencies>
@@ -40,6 +45,7 @@
         <dependency>
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
+            <version>${picocli.version}</version>
         </dependency>
         <!-- For profiles with single sign-on; 0.6 MB. The second one renews the token of an sso-session. -->
         <dependency>
@@ -71,6 +77,7 @@
         <dependency>
             <groupId>me.tongfei</groupId>
             <artifactId>progressbar</artifactId>
+            <version>${progressbar.version}</version>
             <exclusions>
                 <exclusion><groupId>org.jline</groupId><artifactId>jline-native</artifactId></exclusion>
             </exclusions>

@@ -25,6 +25,8 @@
         <maven.jar.forceCreation>true</maven.jar.forceCreation>
         <shaded.package>dev.outrigger.agent.shaded</shaded.package>
         <licenses.directory>${project.build.outputDirectory}/META-INF/outrigger-agent/licenses</licenses.directory>
+
+        <snakeyaml.version>2.7</snakeyaml.version>
     </properties>
 
     <dependencies>
