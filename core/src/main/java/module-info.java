@@ -56,8 +56,6 @@ module dev.outrigger.core {
             dev.outrigger.netty;
     exports dev.outrigger.shard.internal to
             dev.outrigger.backup;
-    exports dev.outrigger.task.internal to
-            dev.outrigger.backup;
     exports dev.outrigger.text to
             dev.outrigger.backup,
             dev.outrigger.netty;

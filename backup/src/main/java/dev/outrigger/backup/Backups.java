@@ -21,6 +21,7 @@ import dev.outrigger.backup.internal.job.VerifyTask;
 import dev.outrigger.backup.internal.job.WaitingBackupSnapshots;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.job.metrics.TaskMetrics;
+import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
@@ -36,6 +37,7 @@ import dev.outrigger.backup.internal.node.StateDirectoryCheck;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.node.UnfinishedJobsText;
 import dev.outrigger.backup.internal.node.WrittenLocations;
+import dev.outrigger.backup.internal.node.cluster.ShardTask;
 import dev.outrigger.backup.internal.node.http.AcknowledgementRoutes;
 import dev.outrigger.backup.internal.node.http.AllLocationsListing;
 import dev.outrigger.backup.internal.node.http.BackupRoutes;
@@ -194,7 +196,7 @@ public final class Backups implements Extension, AutoCloseable {
         this.queue = latest.keepIn(TaskQueue.builder(jobStores.tasks()))
                 .keep(jobs -> UpkeepCheck.jobsToKeep(policies, jobs))
                 .workers(WORKERS + hostWorkers + chosen.workers())
-                .locations(JobServicesFactory::locationOf)
+                .declare(jobTypes())
                 .clocks(settings.clock, settings.nanoTime)
                 .build();
         this.services =
@@ -216,7 +218,7 @@ public final class Backups implements Extension, AutoCloseable {
         this.upkeepCheck = new UpkeepCheck(
                 services, storedBackups, deadlines, topology.tableWriter(), settings.writableRoots(), () -> started);
         this.unusedSettings = new UnusedSettings(settings);
-        this.sidecarWait = new SidecarStartWait(queue);
+        this.sidecarWait = new SidecarStartWait(queue, jobTypes());
         addTaskTypes(settings.taskOptions, settings.keys.clearAllowed());
         topology.open(settings.taskOptions);
         settings.hostTasks.forEach((type, task) -> queue.addType(type, task.options(), task.handler()));
@@ -268,12 +270,31 @@ public final class Backups implements Extension, AutoCloseable {
         return queue.tasks();
     }
 
+    TaskQueue queue() {
+        return queue;
+    }
+
     BackupOwnership ownership() {
         return services.backup().ownership();
     }
 
     private Topology topology() {
         return topology;
+    }
+
+    /** Returns the types of the library's own jobs. {@link #addTaskTypes} and the topology add their handlers. */
+    static List<JobType<?>> jobTypes() {
+        return List.of(
+                BackupTask.JOB,
+                RestoreTask.JOB,
+                VerifyTask.JOB,
+                VerifyTask.JOB_OF_ALL,
+                TestRestoreTask.JOB,
+                CleanupTask.JOB,
+                DroppedTableService.JOB,
+                BackupScheduler.JOB,
+                ShardTask.JOB,
+                ShardTask.TEST_RESTORE_JOB);
     }
 
     private void addTaskTypes(TaskOptions options, boolean clearAllowed) {
@@ -287,15 +308,15 @@ public final class Backups implements Extension, AutoCloseable {
                         scheduler.whyLate(task.task()))
                 .run();
         TaskHandler verify = task -> new VerifyTask(services, task, scheduler::scheduleRepair).run();
-        queue.addType(BackupTask.TYPE, options.withCleanupOnCancel(), backup);
-        queue.addType(VerifyTask.TYPE, options, verify);
-        queue.addType(VerifyTask.TYPE_OF_ALL, options, verify);
+        queue.addType(BackupTask.JOB, options.withCleanupOnCancel(), backup);
+        queue.addType(VerifyTask.JOB, options, verify);
+        queue.addType(VerifyTask.JOB_OF_ALL, options, verify);
         queue.addType(
-                TestRestoreTask.TYPE,
+                TestRestoreTask.JOB,
                 options,
                 task -> new TestRestoreTask(services, task, topology.testRestore(), scheduler::scheduleRepair).run());
-        queue.addType(CleanupTask.TYPE, options, task -> new CleanupTask(services, task, storedBackups).run());
-        queue.addType(DroppedTableService.TYPE, options, droppedTables);
+        queue.addType(CleanupTask.JOB, options, task -> new CleanupTask(services, task, storedBackups).run());
+        queue.addType(DroppedTableService.JOB, options, droppedTables);
         queue.addType(BackupScheduler.TYPE, options, scheduler);
     }
 
@@ -353,7 +374,8 @@ public final class Backups implements Extension, AutoCloseable {
                         latest::metric,
                         scheduler.report()::metric))
                 .statusLine(
-                        "note", ReplacementRoutes.statusLine(search::notice, upkeepCheck::areTablesLost, () -> adminApi))
+                        "note",
+                        ReplacementRoutes.statusLine(search::notice, upkeepCheck::areTablesLost, () -> adminApi))
                 .statusLine(
                         "backup",
                         new LibraryRegistrar.Line(this::backupLine, scheduler.report()::headline, Optional.empty()))
@@ -435,7 +457,7 @@ public final class Backups implements Extension, AutoCloseable {
     }
 
     private AllLocationsListing.Node node() {
-        Stream<Instant> byJobs = queue.tasks(RestoreTask.TYPE)
+        Stream<Instant> byJobs = queue.tasks(RestoreTask.JOB)
                 .filter(job -> job.state() == TaskState.COMPLETED)
                 .map(Task::updatedAt);
         Optional<Instant> restoredAt = Stream.concat(byJobs, services.toolRestores().learnedAt().stream())

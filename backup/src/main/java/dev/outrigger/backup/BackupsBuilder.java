@@ -592,7 +592,9 @@ public final class BackupsBuilder {
     public BackupsBuilder task(String type, TaskOptions options, TaskHandler handler) {
         HostTaskType task = new HostTaskType(requireNonNull(options, "options"), requireNonNull(handler, "handler"));
         String name = TaskRequest.of(type, "").type(); // validates the type
-        if (HostTaskType.RESERVED_TYPES.contains(name) || hostTasks.putIfAbsent(name, task) != null) {
+        boolean isReserved =
+                Backups.jobTypes().stream().anyMatch(own -> own.name().equals(name));
+        if (isReserved || hostTasks.putIfAbsent(name, task) != null) {
             throw new InvalidValueException("task type: '" + type + "'", "one that is not in use");
         }
         return this;

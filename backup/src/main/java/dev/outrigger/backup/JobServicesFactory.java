@@ -41,9 +41,6 @@ import dev.outrigger.backup.internal.repository.TimedStoreCalls;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.json.JsonReader;
-import dev.outrigger.task.Task;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -81,7 +78,7 @@ final class JobServicesFactory {
                 tracker, () -> created.get().otherMembers().ask(), settings.placement.map(any -> jobStores.plans()));
         BackupContext backup = backupContext(settings, adminApi, sharedLineage.ownership());
         BackupMetrics metrics = new BackupMetrics(settings.clock);
-        metrics.readHistory(queue.tasks(BackupTask.TYPE), queue.tasks(RestoreTask.TYPE));
+        metrics.readHistory(queue.tasks(BackupTask.JOB), queue.tasks(RestoreTask.JOB));
         DamageRecordMigration legacyDamage = new DamageRecordMigration(backup);
         legacyDamage.readHistory(queue);
         RepositoryFactory repositories = new RepositoryFactory(
@@ -147,14 +144,6 @@ final class JobServicesFactory {
         return all;
     }
 
-    /** Returns the location that a job uses. Each restore counts as a location of its own, since no two restores have the same table. */
-    static String locationOf(Task job) {
-        return job.type().equals(RestoreTask.TYPE)
-                ? job.payload()
-                : JsonReader.object(job.payload().getBytes(StandardCharsets.UTF_8))
-                        .string("location");
-    }
-
     private static EmptiedDataDetector emptiedDataDetector(
             BackupsBuilder settings, Set<Location> locations, LineageTracker tracker) {
         List<Path> reserved = new ArrayList<>(JobStateStores.directories(settings.stateDirectory));
@@ -202,7 +191,7 @@ final class JobServicesFactory {
                 .filter(job -> job.kind() == ScheduledJob.Kind.BACKUP)
                 .map(ScheduledJob::location)
                 .toList();
-        return new JobHistory(planned, queue.tasks(BackupTask.TYPE).toList());
+        return new JobHistory(planned, queue.tasks(BackupTask.JOB).toList());
     }
 
     private static OutageTracker outageTracker(BackupsBuilder settings, BackupContext backup) {

@@ -1,14 +1,12 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.internal.job.BackupTask;
-import dev.outrigger.backup.internal.job.CleanupTask;
-import dev.outrigger.backup.internal.job.TestRestoreTask;
-import dev.outrigger.backup.internal.job.VerifyTask;
+import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
-import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.log.Log;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Delays the jobs that the settings of the sidecar may forbid, if the host starts the jobs before the sidecar. The delay has a limit, so that
@@ -23,16 +21,18 @@ final class SidecarStartWait {
     /** Short, since the host may have no sidecar at all. It is below any {@code latestDelay}, so no scheduled run is skipped. */
     private static final Duration IF_NOT_INSTALLED = Duration.ofSeconds(30);
 
-    private static final Set<String> TYPES = Set.of(
-            BackupScheduler.TYPE, BackupTask.TYPE, CleanupTask.TYPE, VerifyTask.TYPE_OF_ALL, TestRestoreTask.TYPE);
-
     private final TaskQueue queue;
+    private final Set<String> types;
     private Duration limit = IF_NOT_INSTALLED; // guarded by this
     private boolean begun; // guarded by this
     private boolean ended; // guarded by this
 
-    SidecarStartWait(TaskQueue queue) {
+    SidecarStartWait(TaskQueue queue, List<JobType<?>> all) {
         this.queue = queue;
+        this.types = all.stream()
+                .filter(type -> type.start() == JobType.Start.AFTER_SIDECAR)
+                .map(JobType::name)
+                .collect(Collectors.toSet());
     }
 
     synchronized void installed() {
@@ -49,7 +49,7 @@ final class SidecarStartWait {
             LOG.info(
                     "Backups, cleanups and scheduled jobs wait for the sidecar to start, at most {} s",
                     limit.toSeconds());
-            queue.delay(TYPES, limit);
+            queue.delay(types, limit);
         }
     }
 

@@ -99,7 +99,7 @@ class ClusterShortOutageTest {
         outage.end();
 
         assertThat(complete(job).object("result").string("status")).isEqualTo("completed");
-        assertThat(n2.jobs(ShardTask.TYPE)).hasSize(1);
+        assertThat(n2.jobs(ShardTask.JOB.name())).hasSize(1);
     }
 
     @Test
@@ -111,7 +111,7 @@ class ClusterShortOutageTest {
         CountDownLatch written = new CountDownLatch(1);
         cluster.node("n3").store.setHook(StoreHooks.blocking(Operation.CREATE, "shard-", written));
         String job = jobIdOf(n1.post("/backup?wait=0", backupRequest("b1")));
-        await().until(() -> !n2.jobs(ShardTask.TYPE).isEmpty());
+        await().until(() -> !n2.jobs(ShardTask.JOB.name()).isEmpty());
         n1.store.setHook(outage);
         written.countDown();
         Outage.awaitWaiting(() -> n1.job(job));
@@ -120,7 +120,7 @@ class ClusterShortOutageTest {
         release.countDown();
 
         assertThat(complete(job).object("result").string("status")).isEqualTo("completed");
-        assertThat(n2.jobs(ShardTask.TYPE)).hasSize(1);
+        assertThat(n2.jobs(ShardTask.JOB.name())).hasSize(1);
     }
 
     @Test
@@ -130,7 +130,7 @@ class ClusterShortOutageTest {
         n2.reachable = false;
         cluster.clock.advance(Duration.ofSeconds(31));
 
-        String part = n2.jobs(ShardTask.TYPE).get(0).string("id");
+        String part = n2.jobs(ShardTask.JOB.name()).get(0).string("id");
         assertThat(n2.await(part, "failed").string("last_error"))
                 .startsWith("This member has stopped its work, since it no longer heard from the coordinator.");
         assertThat(n2.tables.leftovers()).isEmpty();
@@ -140,11 +140,11 @@ class ClusterShortOutageTest {
     void aWaitingMemberKeepsToTheLimitOfSnapshots() {
         outage(n2, Operation.CREATE);
         waitingBackup();
-        String part = n2.jobs(ShardTask.TYPE).get(0).string("id");
+        String part = n2.jobs(ShardTask.JOB.name()).get(0).string("id");
         n2.tables.usableBytes(10);
         cluster.clock.advance(RENEWAL);
 
-        assertThat(n2.await(part, "failed").string("last_error")).contains("unavailable to this member");
+        assertThat(n2.await(part, "failed").string("store_fault")).isEqualTo("unavailable");
     }
 
     @Test
@@ -156,7 +156,7 @@ class ClusterShortOutageTest {
         outage.end();
 
         assertThat(complete(job).longValue("waits")).isZero();
-        assertThat(n2.jobs(ShardTask.TEST_RESTORE_TYPE)).hasSize(1);
+        assertThat(n2.jobs(ShardTask.TEST_RESTORE_JOB.name())).hasSize(1);
     }
 
     @Test

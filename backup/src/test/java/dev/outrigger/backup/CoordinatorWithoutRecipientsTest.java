@@ -48,7 +48,7 @@ class CoordinatorWithoutRecipientsTest {
                 .startsWith("409 ")
                 .contains("member n3 has some", "backup-allow-clear");
         assertThat(cluster.sharedStore.list("", "", 10)).isEmpty();
-        assertThat(cluster.node("n3").jobs(ShardTask.TYPE)).isEmpty();
+        assertThat(cluster.node("n3").jobs(ShardTask.JOB.name())).isEmpty();
     }
 
     /** The member does not know the field, and so takes the question for a request for shards. */
@@ -69,7 +69,7 @@ class CoordinatorWithoutRecipientsTest {
         });
 
         assertThat(response).startsWith("409 ").contains("member n3 has some");
-        assertThat(cluster.node("n2").jobs(ShardTask.TYPE)).isEmpty();
+        assertThat(cluster.node("n2").jobs(ShardTask.JOB.name())).isEmpty();
     }
 
     @Test

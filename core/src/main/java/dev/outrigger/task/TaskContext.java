@@ -6,7 +6,7 @@ import java.util.Optional;
  * Gives a handler access to its task, for one attempt.
  *
  * <p>Safe for use by all threads of the handler. Once the queue has closed and has stopped waiting for this attempt,
- * every method except {@link #task()} and {@link #isStopping()} throws {@link TaskLeaseLostException}, and the result
+ * every method except {@link #task()} and {@link #isStopping()} throws {@link TaskStopException}, and the result
  * of the handler is ignored.
  */
 public interface TaskContext {
@@ -42,9 +42,7 @@ public interface TaskContext {
     /**
      * Throws if the attempt must stop. Call this at least once a second; it costs one volatile read.
      *
-     * @throws TaskCanceledException if the task was canceled: clean up, and let the exception pass
-     * @throws TaskQueueClosingException if the queue is closing: stop; the task continues after the next start
-     * @throws TaskLeaseLostException if the queue has closed and has given up this attempt: change nothing more
+     * @throws TaskStopException if the task was canceled, or the queue is closing
      */
     void throwIfStopping();
 

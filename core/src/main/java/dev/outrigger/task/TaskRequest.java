@@ -1,12 +1,12 @@
 package dev.outrigger.task;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.task.internal.BoundedText;
-import dev.outrigger.task.internal.TaskType;
 import dev.outrigger.text.Bounds;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The description of a task to enqueue. Immutable: each setter returns a copy.
@@ -25,9 +25,19 @@ public record TaskRequest(String type, String payload, int priority, int maxAtte
 
     private static final int DEFAULT_MAX_ATTEMPTS = 5;
 
+    /** Safe as a metric label. */
+    private static final Pattern TYPE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
+
     public TaskRequest {
-        type = new TaskType(type).value();
-        BoundedText.require("payload", payload, MAX_PAYLOAD_BYTES);
+        if (!TYPE.matcher(type).matches()) {
+            throw new IllegalArgumentException("task type: '" + type + "' (expected: " + TYPE + ")");
+        }
+        // A char needs at least one byte, so a text with too many chars need not be encoded.
+        int bytes = payload.length() > MAX_PAYLOAD_BYTES ? payload.length() : payload.getBytes(UTF_8).length;
+        if (bytes > MAX_PAYLOAD_BYTES) {
+            throw new IllegalArgumentException(
+                    "payload: " + bytes + " bytes or more (expected: at most " + MAX_PAYLOAD_BYTES + ")");
+        }
         requireNonNull(due, "due");
         Bounds.requireAtLeast(1, "max attempts", maxAttempts);
     }

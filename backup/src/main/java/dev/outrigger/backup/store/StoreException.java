@@ -84,7 +84,15 @@ public class StoreException extends IOException implements ExpectedFailure {
 
     /** Returns the {@linkplain #reason reason} for clients. If a job would wait for the store, a sentence before it marks that. */
     public String describe() {
-        return kind == Kind.WAIT && blamesStore ? StoreErrorFormat.encodeWait(reason()) : Sentences.join(reason());
+        // It does not promise that the store returns: a wrong address or missing credentials cause a wait too.
+        return kind == Kind.WAIT && blamesStore
+                ? Sentences.join("Because of an error, the store of backups is not available", reason())
+                : Sentences.join(reason());
+    }
+
+    /** Returns false for a failure {@linkplain #outsideStore outside the store}. */
+    public boolean blamesStore() {
+        return blamesStore;
     }
 
     /** Returns whether waiting does not help. */

@@ -99,6 +99,10 @@ public final class RunningBackups {
         return List.copyOf(backups.jobs());
     }
 
+    public boolean isStalled(Task job) {
+        return backups.queue().isStalled(job);
+    }
+
     public Backups backups() {
         return backups;
     }

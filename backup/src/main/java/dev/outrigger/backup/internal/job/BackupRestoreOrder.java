@@ -1,7 +1,5 @@
 package dev.outrigger.backup.internal.job;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.outrigger.backup.internal.job.BackupClaim.State;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
@@ -69,8 +67,8 @@ public final class BackupRestoreOrder {
         this.progress = new RestoreProgress(queue::nanoTime);
         this.self = self;
         unfinishedBackups()
-                .filter(job -> job.fencingToken() > 0
-                        && BackupRequest.decode(job.payload()).requester() == Requester.UNKNOWN)
+                .filter(job ->
+                        job.fencingToken() > 0 && BackupTask.JOB.inputOf(job).requester() == Requester.UNKNOWN)
                 .forEach(job -> inherited.add(job.id()));
         // What ends a pause early is not stored, so these jobs look for themselves.
         unfinishedBackups().filter(BackupRestoreOrder::isBehindRestore).forEach(job -> queue.resume(job.id()));
@@ -78,7 +76,7 @@ public final class BackupRestoreOrder {
 
     /** Returns the backup jobs of this node that have not ended. */
     public Stream<Task> unfinishedBackups() {
-        return queue.tasks(BackupTask.TYPE).filter(job -> !job.state().isFinal());
+        return queue.tasks(BackupTask.JOB).filter(job -> !job.state().isFinal());
     }
 
     /**
@@ -165,7 +163,7 @@ public final class BackupRestoreOrder {
     }
 
     private void claim(Task job) throws IOException {
-        BackupRequest request = BackupRequest.decode(job.payload());
+        BackupRequest request = BackupTask.JOB.inputOf(job);
         BackupClaim claim = new BackupClaim(
                 job.id(),
                 PlanStore.ABSENT,
@@ -296,17 +294,12 @@ public final class BackupRestoreOrder {
     }
 
     private static boolean isBehindRestore(Task backup) {
-        return BackupRequest.decode(backup.payload()).isBehindRestore();
+        return BackupTask.JOB.inputOf(backup).isBehindRestore();
     }
 
     /** Changes the request in the record of a backup job, and returns it as it is stored. */
     BackupRequest amend(TaskId job, UnaryOperator<BackupRequest> change) {
-        Task amended = queue.amend(job, payload -> {
-            BackupRequest stored = BackupRequest.decode(payload);
-            BackupRequest changed = change.apply(stored);
-            return changed.equals(stored) ? payload : new String(changed.encode(), UTF_8);
-        });
-        return BackupRequest.decode(amended.payload());
+        return queue.amend(job, BackupTask.JOB, change);
     }
 
     /** Follows the progress of a cluster's restores. Called with each listing of the plans. */

@@ -1,7 +1,5 @@
 package dev.outrigger.backup.internal.job;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
@@ -94,8 +92,8 @@ public final class BackupService {
      */
     public void submitScheduled(BackupId id, Location location, Optional<RuleName> rule) {
         if (services.queue()
-                .tasks(BackupTask.TYPE)
-                .map(task -> BackupRequest.decode(task.payload()))
+                .tasks(BackupTask.JOB)
+                .map(BackupTask.JOB::inputOf)
                 .noneMatch(request -> request.id().equals(id))) {
             enqueue(request(id, location, List.of(), rule, Requester.SCHEDULE));
         }
@@ -125,7 +123,7 @@ public final class BackupService {
     }
 
     private Task enqueue(BackupRequest request) {
-        return services.queue().enqueue(TaskRequest.of(BackupTask.TYPE, new String(request.encode(), UTF_8)));
+        return services.queue().enqueue(BackupTask.JOB.request(request));
     }
 
     private void requireOutsideTables(Location location) throws IOException, RejectedRequestException {
@@ -207,9 +205,9 @@ public final class BackupService {
     /** Tells whether this node has a pending or running job for the backup. Such a job may not have locked the id yet. */
     private boolean isSubmitted(BackupId id, Location location) {
         return services.queue()
-                .tasks(BackupTask.TYPE)
+                .tasks(BackupTask.JOB)
                 .filter(task -> !task.state().isFinal())
-                .map(task -> BackupRequest.decode(task.payload()))
+                .map(BackupTask.JOB::inputOf)
                 .anyMatch(request -> request.id().clientId().equals(id.clientId())
                         && request.location().equals(location));
     }
@@ -217,8 +215,8 @@ public final class BackupService {
     /** Returns the locations that recorded jobs of this node have written to. They may contain files of incomplete backups. */
     public Set<Location> locations() {
         return services.queue()
-                .tasks(BackupTask.TYPE)
-                .map(task -> BackupRequest.decode(task.payload()).location())
+                .tasks(BackupTask.JOB)
+                .map(job -> BackupTask.JOB.inputOf(job).location())
                 .collect(Collectors.toSet());
     }
 }

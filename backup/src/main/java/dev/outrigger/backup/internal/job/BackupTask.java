@@ -6,6 +6,10 @@ import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.job.queue.JobErrors;
+import dev.outrigger.backup.internal.job.queue.JobSubject;
+import dev.outrigger.backup.internal.job.queue.JobSubject.Role;
+import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
@@ -30,6 +34,21 @@ import java.util.Optional;
 public final class BackupTask extends JobAttempt {
 
     public static final String TYPE = "backup";
+
+    public static final JobType<BackupRequest> JOB = new JobType<>(
+            TYPE,
+            "backup",
+            JobType.Start.AFTER_SIDECAR,
+            BackupRequest.class,
+            request -> new String(request.encode(), UTF_8),
+            BackupRequest::decode,
+            request -> new JobSubject(
+                    Role.MAIN,
+                    Optional.of(request.location().toString()),
+                    Optional.of(request.id()),
+                    Optional.empty(),
+                    false,
+                    Optional.of(request.token())));
 
     private static final Log LOG = Log.of("outrigger.backup");
 
@@ -57,7 +76,7 @@ public final class BackupTask extends JobAttempt {
             Optional<ClearTextGuard> guard,
             Optional<String> whyLate) {
         super(services, control);
-        this.request = BackupRequest.decode(control.task().payload());
+        this.request = JOB.inputOf(control.task());
         this.writer = writer;
         this.waiting = waiting;
         this.storedBackups = storedBackups;
@@ -69,9 +88,7 @@ public final class BackupTask extends JobAttempt {
 
     /** Returns the location of a job of this type; empty for other jobs. */
     public static Optional<Location> locationOf(Task job) {
-        return job.type().equals(TYPE)
-                ? Optional.of(BackupRequest.decode(job.payload()).location())
-                : Optional.empty();
+        return JOB.findInput(job).map(BackupRequest::location);
     }
 
     @Override
@@ -145,7 +162,7 @@ public final class BackupTask extends JobAttempt {
             throw failed(SavedAttemptData.conflict(), String.valueOf(e.getMessage()));
         } catch (StoreException e) {
             // After an OutOfMemoryError the snapshots are closed, to free their lists of files.
-            waits = !(e.getCause() instanceof OutOfMemoryError) && !isFinal(e);
+            waits = !(e.getCause() instanceof OutOfMemoryError) && !control.isFinal(e);
             throw e;
         } finally {
             if (waits) {
@@ -215,8 +232,8 @@ public final class BackupTask extends JobAttempt {
     private static String describeFailure(BackupOutcome outcome) {
         return outcome.tables().stream()
                 .flatMap(table -> table.error().stream()
-                        .map(error ->
-                                withTableError("No table could be backed up, beginning with " + table.name(), error)))
+                        .map(error -> JobErrors.withTableError(
+                                "No table could be backed up, beginning with " + table.name(), error)))
                 .findFirst()
                 .orElse(outcome.failure());
     }

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
+import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.operation.deletion.BackupExpiration;
 import dev.outrigger.backup.internal.operation.deletion.BackupSelection;
@@ -37,6 +38,8 @@ import java.util.stream.Stream;
 public final class CleanupTask extends StoredBackupTask {
 
     public static final String TYPE = "gc";
+
+    public static final JobType<StoredBackupTaskPayload> JOB = type(TYPE, "cleanup", JobType.Start.AFTER_SIDECAR);
 
     static final Duration INTERVAL = Duration.ofDays(1);
 

@@ -7,6 +7,9 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.job.queue.JobSubject;
+import dev.outrigger.backup.internal.job.queue.JobSubject.Role;
+import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.retention.DroppedTables;
 import dev.outrigger.backup.spi.TableName;
@@ -29,7 +32,15 @@ import java.util.List;
  */
 public final class DroppedTableService implements TaskHandler {
 
-    public static final String TYPE = "dropped-table";
+    /** Declares a table of this node dropped. */
+    public static final JobType<Dropped> JOB = new JobType<>(
+            "dropped-table",
+            "dropped-table",
+            JobType.Start.AT_ONCE,
+            Dropped.class,
+            Dropped::encode,
+            Dropped::decode,
+            _ -> JobSubject.of(Role.BACKGROUND));
 
     private static final Log LOG = Log.of("outrigger.backup");
 
@@ -39,11 +50,25 @@ public final class DroppedTableService implements TaskHandler {
         this.services = services;
     }
 
+    /** A dropped table, and the location that is to learn of it. */
+    public record Dropped(TableName table, Location location) {
+
+        private String encode() {
+            return new String(
+                    JsonWriter.object(
+                            json -> json.field("table", table.value()).field("location", location.toString())),
+                    UTF_8);
+        }
+
+        private static Dropped decode(String payload) {
+            JsonObject json = JsonReader.object(payload.getBytes(UTF_8));
+            return new Dropped(new TableName(json.string("table")), Location.parse(json.string("location")));
+        }
+    }
+
     /** Returns a task that declares a table of this node dropped. */
     public static TaskRequest request(TableName table, Location location) {
-        byte[] payload =
-                JsonWriter.object(json -> json.field("table", table.value()).field("location", location.toString()));
-        return TaskRequest.of(TYPE, new String(payload, UTF_8));
+        return JOB.request(new Dropped(table, location));
     }
 
     public WriterName writer() {
@@ -109,20 +134,18 @@ public final class DroppedTableService implements TaskHandler {
     }
 
     @Override
-    public TaskResult run(TaskContext task) throws TaskFailure {
-        JsonObject request = JsonReader.object(task.task().payload().getBytes(UTF_8));
-        TableName table = new TableName(request.string("table"));
-        try (BackupRepository repository = services.repositories().open(request.string("location"))) {
+    public TaskResult run(TaskContext task) throws IOException, TaskFailure {
+        Dropped request = JOB.inputOf(task.task());
+        TableName table = request.table();
+        try (BackupRepository repository = services.repositories().open(request.location())) {
             List<BackupId> copies = add(table, services.backup().writer(), repository);
-            services.metrics().at(Location.parse(request.string("location"))).recordChange();
+            services.metrics().at(request.location()).recordChange();
             task.log("retention rules may delete the copies of table " + table + " in " + copies.size() + " backups");
         } catch (RejectedRequestException e) {
             if (e.reason() == Reason.UNUSABLE) {
                 throw TaskFailure.retryable(String.valueOf(e.getMessage()), e);
             }
             task.log(String.valueOf(e.getMessage())); // It has no copies, or exists again.
-        } catch (IOException e) {
-            throw JobAttempt.failure(e);
         }
         return TaskResult.none();
     }

@@ -70,7 +70,7 @@ public final class PartialRestoreStatus {
 
     private Optional<Notice> ofJobs() {
         Instant oldest = clock.instant().minus(MAX_AGE);
-        List<Task> restores = queue.tasks(RestoreTask.TYPE)
+        List<Task> restores = queue.tasks(RestoreTask.JOB)
                 .filter(job ->
                         job.state() == TaskState.COMPLETED && job.updatedAt().isAfter(oldest))
                 .toList();

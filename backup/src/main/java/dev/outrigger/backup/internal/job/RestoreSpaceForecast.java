@@ -96,7 +96,6 @@ final class RestoreSpaceForecast {
                 || services.queue().tasks().stream()
                         .filter(other -> other.state() == TaskState.RUNNING
                                 && !other.id().equals(job))
-                        .anyMatch(other -> other.type().equals(BackupTask.TYPE)
-                                || other.type().equals(RestoreTask.TYPE));
+                        .anyMatch(other -> BackupTask.JOB.matches(other) || RestoreTask.JOB.matches(other));
     }
 }

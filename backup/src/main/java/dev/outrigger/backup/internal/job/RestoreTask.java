@@ -5,6 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.job.queue.JobErrors;
+import dev.outrigger.backup.internal.job.queue.JobSubject;
+import dev.outrigger.backup.internal.job.queue.JobSubject.Role;
+import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.result.RestoreResult;
 import dev.outrigger.backup.internal.job.result.TableResults;
@@ -18,7 +22,6 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskFailure;
-import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
@@ -35,6 +38,15 @@ import java.util.stream.Stream;
 public abstract class RestoreTask extends JobAttempt {
 
     public static final String TYPE = "restore";
+
+    public static final JobType<RestoreId> JOB = new JobType<>(
+            TYPE,
+            "restore",
+            JobType.Start.AT_ONCE,
+            RestoreId.class,
+            RestoreId::value,
+            RestoreId::new,
+            _ -> JobSubject.of(Role.MAIN));
 
     private static final Log LOG = Log.of("outrigger.backup");
 
@@ -53,21 +65,19 @@ public abstract class RestoreTask extends JobAttempt {
 
     protected RestoreTask(JobServices services, TaskJobControl control) {
         super(services, control);
-        this.restore = new RestoreId(control.task().payload());
+        this.restore = JOB.inputOf(control.task());
         this.plans = services.plans();
         this.warnings = new LinkedHashSet<>(SavedAttemptData.of(control.task()).restoreWarnings());
     }
 
     /** Records a job for a restore whose plan is stored. */
     public static Task enqueue(TaskQueue queue, RestoreId restore) {
-        return queue.enqueue(TaskRequest.of(TYPE, restore.value()));
+        return queue.enqueue(JOB.request(restore));
     }
 
     /** Returns the jobs of a restore, the newest first. */
     public static List<Task> jobs(TaskQueue queue, RestoreId restore) {
-        return queue.tasks(TYPE)
-                .filter(task -> task.payload().equals(restore.value()))
-                .toList();
+        return queue.tasks(JOB).filter(job -> JOB.inputOf(job).equals(restore)).toList();
     }
 
     /**
@@ -230,7 +240,9 @@ public abstract class RestoreTask extends JobAttempt {
     }
 
     private static String reason(Throwable failure) {
-        return failure instanceof IOException io ? describe(io) : describe(failure, "The restore has failed");
+        return failure instanceof IOException io
+                ? JobErrors.describe(io)
+                : JobErrors.describe(failure, "The restore has failed");
     }
 
     /**
@@ -253,7 +265,7 @@ public abstract class RestoreTask extends JobAttempt {
     private static TaskResult completeOrFail(RestoreResult result, String failure) throws TaskFailure {
         if (result.tables().outcome() == JobOutcome.FAILED) {
             throw TaskFailure.terminal(
-                    withTableError(failure, result.firstError().orElse("")));
+                    JobErrors.withTableError(failure, result.firstError().orElse("")));
         }
         return new TaskResult(Optional.of(new String(result.encode(), UTF_8)));
     }

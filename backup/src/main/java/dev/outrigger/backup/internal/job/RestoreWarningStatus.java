@@ -2,7 +2,6 @@ package dev.outrigger.backup.internal.job;
 
 import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.job.result.BackupResult;
-import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.task.Task;
@@ -48,7 +47,7 @@ public final class RestoreWarningStatus {
 
     private synchronized List<String> update() {
         List<Task> backups = jobs.get().stream()
-                .filter(job -> job.type().equals(BackupTask.TYPE) && job.state() == TaskState.COMPLETED)
+                .filter(job -> BackupTask.JOB.matches(job) && job.state() == TaskState.COMPLETED)
                 .filter(job -> job.result().json().isPresent())
                 .toList();
         if (!backups.equals(known)) {
@@ -74,7 +73,7 @@ public final class RestoreWarningStatus {
                 result.tables().listed().stream()
                         .filter(table -> table.error().isEmpty())
                         .forEach(table -> seenTables.add(table.name().value()));
-                if (BackupRequest.decode(job.payload()).tables().isEmpty()) {
+                if (BackupTask.JOB.inputOf(job).tables().isEmpty()) {
                     break;
                 }
             } catch (JsonFormatException | IllegalArgumentException | DateTimeException e) {

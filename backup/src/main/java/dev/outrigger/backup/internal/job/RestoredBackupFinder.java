@@ -24,13 +24,13 @@ public record RestoredBackupFinder(
 
     /** Returns the backup of the last restore, unless a backup has completed since. */
     public static Optional<BackupReference> restored(TaskQueue queue) {
-        Instant backedUp = queue.tasks(BackupTask.TYPE)
+        Instant backedUp = queue.tasks(BackupTask.JOB)
                 .filter(job -> job.state() == TaskState.COMPLETED)
                 .map(Task::updatedAt)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.MIN);
         // A saved result counts too, because the replacement notice ends before the job completes.
-        return queue.tasks(RestoreTask.TYPE)
+        return queue.tasks(RestoreTask.JOB)
                 .filter(job ->
                         job.state() != TaskState.FAILED && !job.updatedAt().isBefore(backedUp))
                 .sorted(Comparator.comparing(Task::updatedAt).reversed())

@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.job.StoredBackupTaskPayload.All;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload.One;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload.Selected;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload.Unfinished;
+import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.operation.catalog.CatalogCache;
@@ -36,7 +37,6 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.time.Duration;
@@ -161,7 +161,7 @@ public final class StoredBackupService {
     public Task verify(BackupId id, Location location) throws IOException, RejectedRequestException {
         Manifest backup = services.repositories()
                 .ask(location, repository -> repository.manifests().requireLatest(id));
-        return submit(VerifyTask.TYPE, new One(location, backup.id(), false));
+        return submit(VerifyTask.JOB, new One(location, backup.id(), false));
     }
 
     /**
@@ -173,7 +173,7 @@ public final class StoredBackupService {
         BackupId stored = services.repositories()
                 .checks()
                 .run(location, TimedStoreCalls.TIMEOUT, () -> requireProvable(id, location), () -> {});
-        return submit(TestRestoreTask.TYPE, new One(location, stored, false));
+        return submit(TestRestoreTask.JOB, new One(location, stored, false));
     }
 
     private BackupId requireProvable(BackupId id, Location location) throws Exception {
@@ -185,8 +185,8 @@ public final class StoredBackupService {
         }
     }
 
-    private Task submit(String type, StoredBackupTaskPayload request) {
-        return services.queue().enqueue(TaskRequest.of(type, request.encode()));
+    private Task submit(JobType<StoredBackupTaskPayload> type, StoredBackupTaskPayload request) {
+        return services.queue().enqueue(type.request(request));
     }
 
     /**
@@ -197,7 +197,7 @@ public final class StoredBackupService {
      */
     public Task delete(BackupId id, Location location, boolean last, boolean dryRun)
             throws IOException, RejectedRequestException {
-        return submit(CleanupTask.TYPE, services.repositories().ask(location, repository -> {
+        return submit(CleanupTask.JOB, services.repositories().ask(location, repository -> {
             BackupId stored = repository.manifests().latest(id);
             if (!last) {
                 requireNotKeptForShrunkTable(stored, repository);
@@ -245,7 +245,7 @@ public final class StoredBackupService {
      */
     public Task deleteSelected(BackupSelection selection, Location location, boolean own, boolean dryRun)
             throws IOException, RejectedRequestException {
-        return submit(CleanupTask.TYPE, services.repositories().ask(location, repository -> {
+        return submit(CleanupTask.JOB, services.repositories().ask(location, repository -> {
             if (!own && selection.writer().equals(services.backup().writer())) {
                 throw new RejectedRequestException(
                         Reason.CONFLICT,
@@ -261,7 +261,7 @@ public final class StoredBackupService {
     /** Submits a job that removes the files of an unfinished backup whose writer is dead, for instance a writer on another node. */
     public Task deleteUnfinished(BackupId id, Location location, boolean dryRun)
             throws IOException, RejectedRequestException {
-        return submit(CleanupTask.TYPE, services.repositories().ask(location, repository -> {
+        return submit(CleanupTask.JOB, services.repositories().ask(location, repository -> {
             BackupId stored = repository.manifests().latest(id);
             cleanup(repository, JobControl.NONE).requireUnfinished(stored);
             return new Unfinished(location, stored, dryRun);
@@ -271,7 +271,7 @@ public final class StoredBackupService {
     /** Submits a cleanup of a location that is below an allowed root. */
     public Task cleanUp(Location location, boolean dryRun) throws IOException, RejectedRequestException {
         services.repositories().ask(location, repository -> true);
-        return submit(CleanupTask.TYPE, new All(location, dryRun));
+        return submit(CleanupTask.JOB, new All(location, dryRun));
     }
 
     LocationCleanup cleanup(BackupRepository repository, JobControl control) {
@@ -284,30 +284,31 @@ public final class StoredBackupService {
 
     /** Submits a cleanup of a location, unless one is pending. */
     public void submitCleanupOnce(Location location) {
-        submitOnce(new StoredBackupTaskPayload.Routine(location).encode());
+        submitOnce(new StoredBackupTaskPayload.Routine(location));
     }
 
     /** Submits the cleanup that follows a backup, if the backup is incremental or the location has a retention rule, unless one is pending. */
     void submitAfterBackup(Location location, boolean isIncremental) {
         if (isIncremental || services.policies().retention(location).isPresent()) {
-            submitOnce(new AfterBackup(location).encode());
+            submitOnce(new AfterBackup(location));
         }
     }
 
-    private void submitOnce(String request) {
+    private void submitOnce(StoredBackupTaskPayload request) {
         boolean isPending = services.queue()
-                .tasks(CleanupTask.TYPE)
-                .anyMatch(task ->
-                        task.state() == TaskState.PENDING && task.payload().equals(request));
+                .tasks(CleanupTask.JOB)
+                .anyMatch(task -> task.state() == TaskState.PENDING
+                        && CleanupTask.JOB.inputOf(task).equals(request));
         if (!isPending) {
-            services.queue().enqueue(TaskRequest.of(CleanupTask.TYPE, request));
+            services.queue().enqueue(CleanupTask.JOB.request(request));
         }
     }
 
     /** Submits a cleanup that starts after a delay, when the job that requests it has ended. */
     void submitCleanupLater(Location location) {
         services.queue()
-                .enqueue(TaskRequest.of(CleanupTask.TYPE, new StoredBackupTaskPayload.Routine(location).encode())
+                .enqueue(CleanupTask.JOB
+                        .request(new StoredBackupTaskPayload.Routine(location))
                         .due(services.backup().clock().instant().plus(CLEANUP_DELAY)));
     }
 

@@ -3,10 +3,14 @@ package dev.outrigger.backup.internal.job;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.job.metrics.LocationSummary;
+import dev.outrigger.backup.internal.job.queue.JobSubject;
+import dev.outrigger.backup.internal.job.queue.JobSubject.Role;
+import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskResult;
 import java.io.IOException;
+import java.util.Optional;
 
 /** An attempt at a job that verifies, tests or removes backups at one location. */
 abstract class StoredBackupTask extends JobAttempt {
@@ -17,13 +21,31 @@ abstract class StoredBackupTask extends JobAttempt {
 
     StoredBackupTask(JobServices services, TaskContext task) {
         super(services, new TaskJobControl(task, TaskJobControl.Listener.NONE));
-        this.request = StoredBackupTaskPayload.decode(task.task().payload());
+        this.request = task.task().input(StoredBackupTaskPayload.class).orElseThrow();
         this.context = services.backup();
         this.summary = services.metrics().at(request.location());
         // A cleanup does not retry requests during an outage, because it loses no work by starting a new attempt.
-        if (!task.task().type().equals(CleanupTask.TYPE)) {
+        if (!CleanupTask.JOB.matches(task.task())) {
             control.retryDuring(services.outages());
         }
+    }
+
+    /** Declares a type of such jobs. */
+    static JobType<StoredBackupTaskPayload> type(String name, String noun, JobType.Start start) {
+        return new JobType<>(
+                name,
+                noun,
+                start,
+                StoredBackupTaskPayload.class,
+                StoredBackupTaskPayload::encode,
+                StoredBackupTaskPayload::decode,
+                request -> new JobSubject(
+                        request instanceof StoredBackupTaskPayload.AfterBackup ? Role.BACKGROUND : Role.MAIN,
+                        Optional.of(request.location().toString()),
+                        request.backup(),
+                        Optional.empty(),
+                        request.dryRun(),
+                        Optional.empty()));
     }
 
     abstract TaskResult attempt(BackupRepository repository) throws IOException, RejectedRequestException;

@@ -23,7 +23,7 @@ public sealed interface StoredBackupTaskPayload {
     /** Everything at a location. */
     record All(Location location, boolean dryRun) implements StoredBackupTaskPayload {}
 
-    /** Everything at a location, in a cleanup that no operator has requested. Releases before 0.5.0 read it as {@link All}. */
+    /** Everything at a location, in a cleanup that no operator has requested.  */
     record Routine(Location location) implements StoredBackupTaskPayload {}
 
     /** The cleanup after a backup of this node. It examines only this writer's backups, if a recent cleanup has examined all. */
@@ -59,7 +59,7 @@ public sealed interface StoredBackupTaskPayload {
                             .optionalObject("selection", selection(), (fields, selected) -> selected.write(fields))
                             .field("dry_run", dryRun())
                             .field("after_backup", this instanceof AfterBackup);
-                    if (this instanceof Routine) { // Other payloads are compared with those of earlier releases.
+                    if (this instanceof Routine) {
                         json.field("routine", true);
                     }
                 }),

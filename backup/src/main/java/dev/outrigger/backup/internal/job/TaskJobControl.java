@@ -8,13 +8,12 @@ import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.job.metrics.LocationSummary;
+import dev.outrigger.backup.internal.job.queue.TaskRunner;
 import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
 import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskCanceledException;
 import dev.outrigger.task.TaskContext;
-import dev.outrigger.task.TaskLeaseLostException;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskStopException;
 import dev.outrigger.text.Sentences;
@@ -141,9 +140,9 @@ public final class TaskJobControl implements JobControl {
         return context.mayWait();
     }
 
-    /** Tells whether the job has used up its attempts. One that the queue stops does not count. */
-    boolean isLastAttempt() {
-        return task().attempts() >= task().maxAttempts() && !context.isStopping();
+    /** Tells whether a failure leaves the job no further attempt. Does not ask the queue whether the job is canceled. */
+    boolean isFinal(Throwable failure) {
+        return TaskRunner.isFinal(context, failure);
     }
 
     /** Stores a text for later attempts and waiting requests. */
@@ -238,7 +237,7 @@ public final class TaskJobControl implements JobControl {
             return Optional.empty();
         } catch (TaskStopException e) {
             // Unless the job is canceled, another attempt or another worker continues it.
-            return Optional.of(e instanceof TaskCanceledException ? Reason.CANCELED : Reason.CLOSING);
+            return Optional.of(e.isCanceled() ? Reason.CANCELED : Reason.CLOSING);
         }
     }
 
@@ -255,7 +254,7 @@ public final class TaskJobControl implements JobControl {
     private static void write(Runnable change) {
         try {
             change.run();
-        } catch (TaskLeaseLostException e) {
+        } catch (TaskStopException e) {
             throw new JobStoppedException(Reason.CLOSING);
         }
     }

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.host.TableLayout;
+import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.operation.restore.BackupTable;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
@@ -45,6 +46,8 @@ import java.util.function.Consumer;
 public final class TestRestoreTask extends StoredBackupTask {
 
     public static final String TYPE = "prove";
+
+    public static final JobType<StoredBackupTaskPayload> JOB = type(TYPE, "test restore", JobType.Start.AFTER_SIDECAR);
 
     public static final String BY_RESTORE = "restore";
     public static final String BY_READING = "reading";
@@ -88,7 +91,7 @@ public final class TestRestoreTask extends StoredBackupTask {
 
     /** Returns the job that has written a marker, if it is a test restore. */
     static List<Task> jobs(TaskQueue queue, BackupMarker marker) {
-        return queue.tasks(TYPE)
+        return queue.tasks(JOB)
                 .filter(job -> marker.jobId().equals(Optional.of(job.id().value())))
                 .toList();
     }

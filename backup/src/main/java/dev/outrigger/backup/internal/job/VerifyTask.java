@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
+import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.operation.verify.VerificationRecorder;
 import dev.outrigger.backup.internal.operation.verify.VerifyAll;
@@ -30,8 +31,13 @@ public final class VerifyTask extends StoredBackupTask {
     /** The type of the tasks that verify one backup. If the request names none, that is the newest good one. */
     public static final String TYPE = "verify";
 
+    public static final JobType<StoredBackupTaskPayload> JOB = type(TYPE, "verification", JobType.Start.AT_ONCE);
+
     /** The type of the tasks that verify all backups. */
     public static final String TYPE_OF_ALL = "scrub";
+
+    public static final JobType<StoredBackupTaskPayload> JOB_OF_ALL =
+            type(TYPE_OF_ALL, "verification", JobType.Start.AFTER_SIDECAR);
 
     /** The result of a job is bounded. The log has the complete list. */
     private static final int MAX_FINDINGS = 200;
@@ -66,7 +72,7 @@ public final class VerifyTask extends StoredBackupTask {
         if (request instanceof StoredBackupTaskPayload.One one) {
             return verify(one.id(), repository);
         }
-        return control.task().type().equals(TYPE) ? verifyNewest(repository) : verifyAll(repository);
+        return JOB.matches(control.task()) ? verifyNewest(repository) : verifyAll(repository);
     }
 
     private TaskResult verifyNewest(BackupRepository repository) throws IOException, RejectedRequestException {

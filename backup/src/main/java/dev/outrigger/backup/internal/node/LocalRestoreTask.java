@@ -27,10 +27,7 @@ final class LocalRestoreTask extends RestoreTask {
     private final SingleNodeRestore job;
 
     LocalRestoreTask(JobServices services, TaskContext task) {
-        super(
-                services,
-                new TaskJobControl(
-                        task, new Transfers(services, new RestoreId(task.task().payload()))));
+        super(services, new TaskJobControl(task, new Transfers(services, JOB.inputOf(task.task()))));
         this.job = new SingleNodeRestore(services.restore(), restore, services.repositories(), this::warn, plan -> {
             services.replacement().restoring(plan);
             services.order().tableChanged(plan);

@@ -126,14 +126,14 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
     public void open(TaskOptions options) {
         services.queue()
                 .addType(
-                        RestoreTask.TYPE,
+                        RestoreTask.JOB,
                         options.withCleanupOnCancel(),
                         task -> new LocalRestoreTask(services, task).run());
         List<RestorePlan> unfinished = readPlans();
         unfinished.forEach(plan -> restoreGate.track(plan.restore(), MissingTables.atWorst(plan)));
         Stream<String> restores = Stream.concat(
                 unfinished.stream().map(plan -> plan.restore().value()),
-                unfinishedJobs().map(Task::payload));
+                unfinishedJobs().map(job -> RestoreTask.JOB.inputOf(job).value()));
         Stream<String> backups =
                 services.order().unfinishedBackups().map(job -> job.id().value());
         Set<String> jobs = Stream.concat(restores, backups).collect(Collectors.toSet());
@@ -157,7 +157,7 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
 
     private Stream<Task> unfinishedJobs() {
         return services.queue()
-                .tasks(RestoreTask.TYPE)
+                .tasks(RestoreTask.JOB)
                 .filter(job -> !job.state().isFinal());
     }
 
@@ -179,7 +179,7 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
             }
             // Cancel superseded restores at once. If this fails, the next attempt of each job cancels it.
             unfinishedJobs()
-                    .filter(job -> services.toolRestores().supersede(new RestoreId(job.payload())))
+                    .filter(job -> services.toolRestores().supersede(RestoreTask.JOB.inputOf(job)))
                     .forEach(job -> services.queue().cancel(job.id()));
             // A job that waits for another one is woken only in the process in which it began to wait.
             List<Task> backups = services.order().unfinishedBackups().toList();

@@ -1,9 +1,7 @@
 package dev.outrigger.backup.internal.node;
 
 import dev.outrigger.backup.internal.context.ReadableUnits;
-import dev.outrigger.backup.internal.job.CleanupTask;
-import dev.outrigger.backup.internal.job.TestRestoreTask;
-import dev.outrigger.backup.internal.job.VerifyTask;
+import dev.outrigger.backup.internal.job.queue.JobSubject;
 import dev.outrigger.backup.internal.job.queue.TaskQuery;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
@@ -35,7 +33,10 @@ public final class UnfinishedJobsText {
         if (jobs.isEmpty()) {
             return "none running";
         }
-        return jobs.stream().limit(SHOWN).map(job -> describe(job, queue.now())).collect(Collectors.joining("; "))
+        return jobs.stream()
+                        .limit(SHOWN)
+                        .map(job -> describe(job, name(job, queue), queue.now()))
+                        .collect(Collectors.joining("; "))
                 + (jobs.size() > SHOWN ? "; and more" : "");
     }
 
@@ -47,24 +48,22 @@ public final class UnfinishedJobsText {
         return job.lastError().isPresent() ? 1 : 2;
     }
 
-    private static String describe(Task job, Instant now) {
+    private static String describe(Task job, String name, Instant now) {
         if (job.state() == TaskState.RUNNING) {
-            return name(job) + " is running" + describe(job.progress());
+            return name + " is running" + describe(job.progress());
         }
         String time = job.due().isAfter(now) ? " until " + ReadableUnits.time(job.due()) : "";
-        return name(job) + " waits" + time
+        return name + " waits" + time
                 + job.lastError().map(error -> " (" + error + ")").orElse("");
     }
 
-    private static String name(Task job) {
-        return switch (job.type()) {
-            case BackupScheduler.TYPE ->
-                "next " + ScheduledJob.of(job).map(next -> next.kind().noun()).orElse("scheduled job");
-            case CleanupTask.TYPE -> "cleanup";
-            case TestRestoreTask.TYPE -> "test restore";
-            case VerifyTask.TYPE, VerifyTask.TYPE_OF_ALL -> "verification";
-            default -> job.type();
-        };
+    private static String name(Task job, TaskQueue queue) {
+        if (job.type().equals(BackupScheduler.TYPE)) {
+            return "next "
+                    + ScheduledJob.of(job).map(next -> next.kind().noun()).orElse("scheduled job");
+        }
+        // A part has the noun of its whole job, which may be in the same line.
+        return queue.subjectOf(job).role() == JobSubject.Role.PART ? job.type() : queue.nounOf(job);
     }
 
     private static String describe(TaskProgress progress) {

@@ -3,7 +3,6 @@ package dev.outrigger.backup.store.s3;
 import dev.outrigger.backup.internal.disk.BlockInputStream;
 import dev.outrigger.backup.internal.disk.UnnamedTempFiles;
 import dev.outrigger.backup.store.Diagnosis;
-import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.file.internal.FileFailures;
 import dev.outrigger.text.IoCause;
@@ -39,8 +38,9 @@ final class SpooledPart extends PartBuffer {
 
     private static IOException failure(Path directory, IOException e) {
         IOException failure = StoreException.of(e);
+        String what = "This node cannot keep parts of uploads in its state directory";
         return failure instanceof StoreException
-                ? StoreException.outsideStore(Diagnosis.of(StoreErrorFormat.NO_PARTS, IoCause.of(e)), directory, e)
+                ? StoreException.outsideStore(Diagnosis.of(what, IoCause.of(e)), directory, e)
                 : failure;
     }
 

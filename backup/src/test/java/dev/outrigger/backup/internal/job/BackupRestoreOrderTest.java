@@ -20,7 +20,6 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -46,7 +45,7 @@ class BackupRestoreOrderTest {
     @BeforeEach
     void requestABackup(@TempDir Path directory) throws IOException {
         tasks = FileTaskStore.open(directory);
-        queue = TaskQueue.builder(tasks).build();
+        queue = TaskQueue.builder(tasks).declare(List.of(BackupTask.JOB)).build();
         BackupRequest request = new BackupRequest(
                 new BackupId("b1"),
                 Location.parse("s3://bucket"),
@@ -55,8 +54,7 @@ class BackupRestoreOrderTest {
                 Instant.EPOCH,
                 Optional.empty(),
                 BackupRequest.Requester.OPERATOR);
-        job = queue.enqueue(TaskRequest.of(BackupTask.TYPE, new String(request.encode(), UTF_8)))
-                .id();
+        job = queue.enqueue(BackupTask.JOB.request(request)).id();
         order = new BackupRestoreOrder(queue, plans, Optional::empty);
         order.update();
     }

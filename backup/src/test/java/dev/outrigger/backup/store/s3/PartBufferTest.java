@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.store.ObjectStoreContract;
-import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.backup.store.StoreException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -94,12 +93,12 @@ class PartBufferTest {
     void aDirectoryThatCannotBeWrittenIsNamed() throws Exception {
         Files.writeString(directory.resolve("parts"), "a file");
         assertThatThrownBy(() -> buffers.allocate(Long.MAX_VALUE / 2))
-                .isInstanceOf(StoreException.class)
+                .isInstanceOfSatisfying(
+                        StoreException.class, e -> assertThat(e.isPermanent()).isFalse())
                 .hasMessageStartingWith(directory.resolve("parts") + ": This node cannot keep parts of uploads")
                 .extracting(e -> ((StoreException) e).describe())
                 .asString()
                 .startsWith("This node cannot keep parts of uploads in its state directory: ")
-                .matches(StoreErrorFormat::describesWait)
                 .doesNotContain(directory.toString());
     }
 }

@@ -86,7 +86,7 @@ public final class BackupMetrics {
     public void readHistory(Stream<Task> backups, Stream<Task> restores) {
         backup.replay(backups, job -> {
             BackupResult result = BackupResult.read(job.result()).orElseThrow();
-            BackupRequest request = BackupRequest.decode(job.payload());
+            BackupRequest request = job.input(BackupRequest.class).orElseThrow();
             if (request.tables().isEmpty()) {
                 backup.recordEarlierEnd(result.tables().outcome(), job);
             }

@@ -41,10 +41,13 @@ public record JobHistory(List<Location> planned, List<Task> backups) {
     private Optional<Backup> lastBackup(Location location, WriterName writer) {
         return backups.stream()
                 .filter(job -> job.state() == TaskState.COMPLETED
-                        && BackupRequest.decode(job.payload()).location().equals(location))
+                        && job.input(BackupRequest.class)
+                                .orElseThrow()
+                                .location()
+                                .equals(location))
                 .findFirst()
                 .map(job -> {
-                    BackupRequest request = BackupRequest.decode(job.payload());
+                    BackupRequest request = job.input(BackupRequest.class).orElseThrow();
                     return new Backup(
                             location,
                             writer,

@@ -1,18 +1,17 @@
 package dev.outrigger.backup.internal.job.queue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.outrigger.backup.internal.context.JobPrecedence.Activity;
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskCanceledException;
 import dev.outrigger.task.TaskContext;
-import dev.outrigger.task.TaskLease;
-import dev.outrigger.task.TaskLeaseLostException;
 import dev.outrigger.task.TaskProgress;
-import dev.outrigger.task.TaskQueueClosingException;
 import dev.outrigger.task.TaskState;
-import dev.outrigger.task.internal.BoundedText;
+import dev.outrigger.task.TaskStopException;
 import dev.outrigger.text.Excerpt;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -26,9 +25,11 @@ final class TaskAttempt implements TaskContext {
     private static final Log LOG = Log.of("outrigger.task");
 
     private static final int MAX_LINE_CHARS = 500;
+    private static final Duration STORE_INTERVAL = Duration.ofSeconds(10);
 
     private final TaskIndex index;
     private final Task task;
+    private final Optional<JobType<?>> declaration;
     private final boolean mayWait;
     private final StoreWaitTracker storeWaits;
     private final Runnable wake;
@@ -41,7 +42,7 @@ final class TaskAttempt implements TaskContext {
 
     private volatile TaskProgress progress;
 
-    /** Why the handler must stop. The first reason stays, but a lost lease replaces it. Written under the lock of this. */
+    /** Why the handler must stop. The first reason stays, but a revocation replaces it. Written under the lock of this. */
     private volatile StopReason stopReason = StopReason.NONE;
 
     /** Whether the handler knows of the cancellation, and so has cleaned up or is cleaning up. */
@@ -60,14 +61,16 @@ final class TaskAttempt implements TaskContext {
         NONE,
         CANCELED,
         CLOSING,
-        LEASE_LOST
+        REVOKED
     }
 
     /**
      * @param task the task as the worker claimed it
+     * @param declaration empty for a task of the host
      * @param wake requests a tick
      */
-    TaskAttempt(TaskIndex index, Task task, TaskTypes.Entry type, Runnable wake) {
+    TaskAttempt(TaskIndex index, Task task, TaskTypes.Entry type, Optional<JobType<?>> declaration, Runnable wake) {
+        this.declaration = declaration;
         this.wake = wake;
         this.index = index;
         this.mayWait =
@@ -88,18 +91,22 @@ final class TaskAttempt implements TaskContext {
 
     @Override
     public Optional<String> saved() {
-        requireLease();
+        requireNotRevoked();
         return saved;
     }
 
     @Override
     public void save(String text) {
-        BoundedText.require("saved text", text, MAX_SAVED_BYTES);
-        requireLease();
+        int bytes = text.getBytes(UTF_8).length;
+        if (bytes > MAX_SAVED_BYTES) {
+            throw new IllegalArgumentException(
+                    "saved text: " + bytes + " bytes (expected: at most " + MAX_SAVED_BYTES + ")");
+        }
+        requireNotRevoked();
         Instant now = index.clock().instant();
-        if (update(current -> TaskTransitions.saved(current, text, waitsFor.addTo(progress), now))
+        if (update(current -> TaskTransitions.saved(current, text, progress, now))
                 .isEmpty()) {
-            throw new TaskLeaseLostException(task.id());
+            throw new TaskStopException(task.id(), false);
         }
         saved = Optional.of(text);
         recordedAt = now;
@@ -107,28 +114,24 @@ final class TaskAttempt implements TaskContext {
 
     @Override
     public void progress(TaskProgress newProgress) {
-        requireLease();
+        requireNotRevoked();
         progress = newProgress;
     }
 
     @Override
     public void log(String line) {
-        requireLease();
+        requireNotRevoked();
         index.eventLogs().publishLine(currentTask(), index.clock().instant(), Excerpt.of(line, MAX_LINE_CHARS));
     }
 
     @Override
     public void throwIfStopping() {
-        switch (stopReason) {
-            case NONE -> {
-                // Continue.
-            }
-            case CANCELED -> {
-                cancelSeen = true;
-                throw new TaskCanceledException(task.id());
-            }
-            case CLOSING -> throw new TaskQueueClosingException(task.id());
-            case LEASE_LOST -> throw new TaskLeaseLostException(task.id());
+        StopReason reason = stopReason;
+        if (reason == StopReason.CANCELED) {
+            cancelSeen = true;
+        }
+        if (reason != StopReason.NONE) {
+            throw new TaskStopException(task.id(), reason == StopReason.CANCELED);
         }
     }
 
@@ -142,9 +145,9 @@ final class TaskAttempt implements TaskContext {
         return stopReason != StopReason.NONE;
     }
 
-    private void requireLease() {
-        if (isLeaseLost()) {
-            throw new TaskLeaseLostException(task.id());
+    private void requireNotRevoked() {
+        if (isRevoked()) {
+            throw new TaskStopException(task.id(), false);
         }
     }
 
@@ -166,7 +169,16 @@ final class TaskAttempt implements TaskContext {
 
     /** Takes the task from the handler: it cannot change the task any more. */
     synchronized void revoke() {
-        stopReason = StopReason.LEASE_LOST;
+        stopReason = StopReason.REVOKED;
+    }
+
+    boolean isOfLibrary() {
+        return declaration.isPresent();
+    }
+
+    /** Returns the word by which the log names the task. Each entry also has the type itself as a field. */
+    String noun() {
+        return declaration.map(JobType::noun).orElse(task.type());
     }
 
     boolean isCanceled() {
@@ -178,8 +190,8 @@ final class TaskAttempt implements TaskContext {
         return cancelSeen;
     }
 
-    boolean isLeaseLost() {
-        return stopReason == StopReason.LEASE_LOST;
+    private boolean isRevoked() {
+        return stopReason == StopReason.REVOKED;
     }
 
     /** Called when the worker has nothing more to do, whether it could store an outcome or not. */
@@ -189,11 +201,6 @@ final class TaskAttempt implements TaskContext {
 
     boolean hasEnded() {
         return ended;
-    }
-
-    /** Returns when the worker has last renewed the lease, or tried to. That determines when it does so again. */
-    Instant recordedAt() {
-        return recordedAt;
     }
 
     /** Returns a stored task with the progress that is not stored yet, and with this attempt counted. */
@@ -245,17 +252,12 @@ final class TaskAttempt implements TaskContext {
                 return;
             }
             int attempts = task.attempts() - (now != WaitPhase.NONE && task.maxAttempts() > 1 ? 1 : 0);
-            index.storeWaits().setStalled(task.id(), now == WaitPhase.STORE);
-            try {
-                update(current -> TaskTransitions.recounted(
-                        current, attempts, now.addTo(progress), index.clock().instant()));
-            } catch (TaskStoreException e) {
-                LOG.warn("The progress of {} could not be stored", task, e);
-            }
             if (now == WaitPhase.STORE) {
                 hasStalled = true;
             }
-            waitsFor = now;
+            waitsFor = now; // Before the change is stored, so that its event has the new state.
+            store(current -> TaskTransitions.progressed(
+                    current, attempts, progress, index.clock().instant()));
         }
         wake.run();
     }
@@ -265,33 +267,45 @@ final class TaskAttempt implements TaskContext {
         storeWaits.end();
         synchronized (waitLock) {
             waitsFor = WaitPhase.NONE;
-            index.storeWaits().setStalled(task.id(), false);
         }
     }
 
-    /** Renews the lease and stores the progress. */
-    void renew(TaskLease lease) {
-        Instant now = index.clock().instant();
+    /** Stores the progress if it has changed, at most once in {@link #STORE_INTERVAL}. */
+    void storeProgress(Instant now) {
+        TaskProgress current = progress;
+        if (recordedAt.plus(STORE_INTERVAL).isAfter(now)
+                || index.find(task.id()).map(Task::progress).equals(Optional.of(current))) {
+            return;
+        }
         recordedAt = now; // If this fails, the next try is as late as after a success.
-        update(current -> TaskTransitions.renewed(current, lease, waitsFor.addTo(progress), now));
+        store(stored -> TaskTransitions.progressed(stored, stored.attempts(), progress, now));
+    }
+
+    /** Stores a change that the task can do without. */
+    private void store(UnaryOperator<Task> transition) {
+        try {
+            update(transition);
+        } catch (TaskStoreException e) {
+            LOG.warn("The progress of {} could not be stored", task, e);
+        }
     }
 
     /**
-     * Changes the task if this worker still has the lease.
+     * Changes the task if this worker still has it.
      *
      * @param transition returns the next version
-     * @return the new version; empty if the lease is lost, which is then permanent
+     * @return the new version; empty if the attempt is revoked, which is then permanent
      */
     Optional<Task> update(UnaryOperator<Task> transition) {
         Optional<Task> updated = index.update(
-                task.id(), current -> holdsLease(current) ? Optional.of(transition.apply(current)) : Optional.empty());
+                task.id(), current -> isCurrent(current) ? Optional.of(transition.apply(current)) : Optional.empty());
         if (updated.isEmpty()) {
             revoke();
         }
         return updated;
     }
 
-    private boolean holdsLease(Task current) {
-        return !isLeaseLost() && current.state() == TaskState.RUNNING && current.fencingToken() == task.fencingToken();
+    private boolean isCurrent(Task current) {
+        return !isRevoked() && current.state() == TaskState.RUNNING && current.fencingToken() == task.fencingToken();
     }
 }

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.job.queue;
 
 import dev.outrigger.task.Task;
+import dev.outrigger.task.Task.StoreFault;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskLease;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
@@ -16,17 +16,18 @@ final class TaskBuilder {
     final TaskId id;
     final Instant createdAt;
     TaskRequest request;
+    Optional<Object> input = Optional.empty();
     long version;
     TaskState state = TaskState.PENDING;
     int attempts;
     int waits;
     Instant due;
     long fencingToken;
-    Optional<TaskLease> lease = Optional.empty();
     boolean cancelRequested;
     TaskProgress progress = TaskProgress.NONE;
     Optional<String> saved = Optional.empty();
     Optional<String> lastError = Optional.empty();
+    StoreFault storeFault = StoreFault.NONE;
     TaskResult result = TaskResult.none();
     Instant updatedAt;
     Optional<Instant> finishedAt = Optional.empty();
@@ -42,17 +43,18 @@ final class TaskBuilder {
     /** Returns a builder with the values of a task. */
     static TaskBuilder of(Task task) {
         TaskBuilder copy = new TaskBuilder(task.id(), task.request(), task.createdAt());
+        copy.input = task.input();
         copy.version = task.version();
         copy.state = task.state();
         copy.attempts = task.attempts();
         copy.waits = task.waits();
         copy.due = task.due();
         copy.fencingToken = task.fencingToken();
-        copy.lease = task.lease();
         copy.cancelRequested = task.cancelRequested();
         copy.progress = task.progress();
         copy.saved = task.saved();
         copy.lastError = task.lastError();
+        copy.storeFault = task.storeFault();
         copy.result = task.result();
         copy.updatedAt = task.updatedAt();
         copy.finishedAt = task.finishedAt();
@@ -72,16 +74,17 @@ final class TaskBuilder {
                 id,
                 version,
                 request,
+                input,
                 state,
                 attempts,
                 waits,
                 due,
                 fencingToken,
-                lease,
                 cancelRequested,
                 progress,
                 saved,
                 lastError,
+                storeFault,
                 result,
                 createdAt,
                 updatedAt,

@@ -7,8 +7,8 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.Task;
+import dev.outrigger.task.Task.StoreFault;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskLease;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   {"format_version":1,"id":"…","version":3,"type":"backup","payload":"…","priority":0,"max_attempts":5,"not_before":null,
- *    "state":"running","attempts":1,"waits":0,"due":"…","fence":1,"lease":{"owner":"…","until":"…"},"cancel_requested":false,
+ *    "state":"running","attempts":1,"waits":0,"due":"…","fence":1,"cancel_requested":false,
  *    "progress":{"phase":"…","done_bytes":0,"total_bytes":null,"done_shards":0,"total_shards":null,
  *    "remaining_seconds":null},"saved":null,
- *    "last_error":null,"created_at":"…","updated_at":"…","finished_at":null,"result":null}
+ *    "last_error":null,"store_fault":"none","created_at":"…","updated_at":"…","finished_at":null,"result":null}
  * </pre>
  */
 public final class TaskCodec {
@@ -56,14 +56,11 @@ public final class TaskCodec {
                 .field("waits", task.waits())
                 .field("due", task.due())
                 .field("fence", task.fencingToken())
-                .optionalObject(
-                        "lease",
-                        task.lease(),
-                        (fields, lease) -> fields.field("owner", lease.owner()).field("until", lease.expiresAt()))
                 .field("cancel_requested", task.cancelRequested())
                 .object("progress", progressFields(task.progress()))
                 .field("saved", task.saved().orElse(null))
                 .field("last_error", task.lastError().orElse(null))
+                .field("store_fault", task.storeFault().label())
                 .field("created_at", task.createdAt())
                 .field("updated_at", task.updatedAt())
                 .field("finished_at", task.finishedAt().orElse(null))
@@ -118,12 +115,14 @@ public final class TaskCodec {
         task.waits = Math.toIntExact(json.optionalLong("waits").orElse(0)); // Earlier versions did not store it.
         task.due = time(json, "due");
         task.fencingToken = json.longValue("fence");
-        task.lease =
-                json.optionalObject("lease").map(lease -> new TaskLease(lease.string("owner"), time(lease, "until")));
         task.cancelRequested = json.optionalBoolean("cancel_requested").orElse(false);
         task.progress = progress(json.object("progress"));
         task.saved = json.optionalString("saved");
         task.lastError = json.optionalString("last_error");
+        // Records of 0.7.0 and earlier do not tell what their job has waited for. Most often that is the store.
+        task.storeFault = json.optionalString("store_fault")
+                .map(StoreFault::of)
+                .orElse(task.waits > 0 ? StoreFault.UNAVAILABLE : StoreFault.NONE);
         task.updatedAt = time(json, "updated_at");
         task.finishedAt = optionalTime(json, "finished_at");
         task.result = new TaskResult(json.optionalString("result").filter(text -> !text.equals("null")));

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +30,10 @@ final class TaskEventLogs {
     /** Ended tasks that still have a log, the first one to remove at the head. Guarded by itself. */
     private final Deque<TaskId> ended = new ArrayDeque<>();
 
-    private final StoreWaits storeWaits;
+    private final Predicate<Task> isStalled;
 
-    TaskEventLogs(StoreWaits storeWaits) {
-        this.storeWaits = storeWaits;
+    TaskEventLogs(Predicate<Task> isStalled) {
+        this.isStalled = isStalled;
     }
 
     /** Publishes a new version of a task if its state has changed. */
@@ -41,7 +42,7 @@ final class TaskEventLogs {
             return;
         }
         if (now.state() == TaskState.RUNNING) {
-            logs.computeIfAbsent(now.id(), id -> new TaskEventLog(now, storeWaits));
+            logs.computeIfAbsent(now.id(), id -> new TaskEventLog(now, isStalled));
         }
         TaskEventLog log = logs.get(now.id());
         if (log == null) {
@@ -55,7 +56,7 @@ final class TaskEventLogs {
         }
     }
 
-    /** Ignores leases, saved texts and progress. */
+    /** Ignores saved texts and progress. */
     private static boolean hasSameState(Task before, Task now) {
         return before.state() == now.state()
                 && before.attempts() == now.attempts()
@@ -105,7 +106,7 @@ final class TaskEventLogs {
     }
 
     private TaskEventLog logOf(Task task) {
-        TaskEventLog log = logs.computeIfAbsent(task.id(), id -> new TaskEventLog(task, storeWaits));
+        TaskEventLog log = logs.computeIfAbsent(task.id(), id -> new TaskEventLog(task, isStalled));
         if (task.state().isFinal()) {
             markEnded(task.id());
         }
@@ -132,7 +133,7 @@ final class TaskEventLogs {
         static final int MAX_EVENTS = 256;
         private static final long IDS_PER_MILLISECOND = 1_000;
 
-        private final StoreWaits storeWaits;
+        private final Predicate<Task> isStalled;
 
         /** Oldest first. Guarded by this. */
         private final Deque<TaskEvent> events = new ArrayDeque<>();
@@ -144,8 +145,8 @@ final class TaskEventLogs {
         private long lastId;
 
         /** Creates a log. Its ids are higher than those of earlier logs of the same task, also in earlier processes. */
-        TaskEventLog(Task task, StoreWaits storeWaits) {
-            this.storeWaits = storeWaits;
+        TaskEventLog(Task task, Predicate<Task> isStalled) {
+            this.isStalled = isStalled;
             this.lastId = task.updatedAt().toEpochMilli() * IDS_PER_MILLISECOND;
         }
 
@@ -167,7 +168,7 @@ final class TaskEventLogs {
         }
 
         private TaskEvent event(Kind kind, Instant time, Task task, String line) {
-            return new TaskEvent(lastId, kind, time, task, storeWaits.isStalled(task), line);
+            return new TaskEvent(lastId, kind, time, task, isStalled.test(task), line);
         }
 
         private static boolean deliver(TaskEvent event, TaskListener listener) {

@@ -33,10 +33,10 @@ final class TaskIndex {
     private static final Pattern TIME_AND_COUNTER = Pattern.compile("(0[0-9a-f]{11})-([0-9a-f]{4})-");
 
     private final TaskStore store;
+    private final TaskTypes types;
     private final InstantSource clock;
     private final DueTimes dueTimes;
     private final TaskEventLogs eventLogs;
-    private final StoreWaits storeWaits;
     private final int historyLimit;
     private final Function<Collection<Task>, Set<TaskId>> kept;
     private final SecureRandom random = new SecureRandom();
@@ -52,17 +52,17 @@ final class TaskIndex {
      */
     TaskIndex(
             TaskStore store,
+            TaskTypes types,
             InstantSource clock,
             DueTimes dueTimes,
             TaskEventLogs eventLogs,
-            StoreWaits storeWaits,
             int historyLimit,
             Function<Collection<Task>, Set<TaskId>> kept) {
         this.store = store;
+        this.types = types;
         this.clock = clock;
         this.dueTimes = dueTimes;
         this.eventLogs = eventLogs;
-        this.storeWaits = storeWaits;
         this.historyLimit = historyLimit;
         this.kept = kept;
     }
@@ -74,8 +74,7 @@ final class TaskIndex {
      */
     synchronized void load() {
         for (Task task : store.load()) {
-            storeWaits.load(task);
-            replace(task);
+            replace(types.decoded(task));
             lastId = Math.max(lastId, numberOf(task.id()));
         }
         prune();
@@ -124,7 +123,7 @@ final class TaskIndex {
         Optional<Task> next = transition.apply(find(id).orElseThrow(() -> new UnknownTaskException(id)));
         if (next.isPresent() && !put(next.get())) {
             // The store has a newer version than the index, because memory ran out during the last change.
-            replace(store.find(id).orElseThrow(() -> new UnknownTaskException(id)));
+            replace(store.find(id).map(types::decoded).orElseThrow(() -> new UnknownTaskException(id)));
             return update(id, transition);
         }
         prune();
@@ -141,6 +140,7 @@ final class TaskIndex {
             // A failed write may have reached the store.
             store.find(next.id())
                     .filter(stored -> stored.version() == next.version())
+                    .map(types::decoded)
                     .ifPresent(this::replace);
             throw e;
         }
@@ -171,7 +171,6 @@ final class TaskIndex {
                 tasks.remove(task.id());
                 dueTimes.remove(task.id());
                 eventLogs.remove(task.id());
-                storeWaits.remove(task.id());
             }
         } catch (TaskStoreException e) {
             LOG.warn(
@@ -209,10 +208,6 @@ final class TaskIndex {
 
     DueTimes dueTimes() {
         return dueTimes;
-    }
-
-    StoreWaits storeWaits() {
-        return storeWaits;
     }
 
     InstantSource clock() {

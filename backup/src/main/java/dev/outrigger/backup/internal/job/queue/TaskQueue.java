@@ -62,8 +62,7 @@ public final class TaskQueue implements AutoCloseable {
     private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
 
     private final TaskIndex index;
-    private final StoreWaits storeWaits = new StoreWaits();
-    private final TaskEventLogs eventLogs = new TaskEventLogs(storeWaits);
+    private final TaskEventLogs eventLogs = new TaskEventLogs(this::isStalled);
     private final JobPauses pauses = new JobPauses();
     private final TaskTypes types;
     private final TaskWorkers workers;
@@ -85,10 +84,10 @@ public final class TaskQueue implements AutoCloseable {
     TaskQueue(TaskQueueBuilder settings) {
         this.index = new TaskIndex(
                 settings.store,
+                settings.types,
                 settings.clock,
                 new DueTimes(settings.clock, settings.nanoTime),
                 eventLogs,
-                storeWaits,
                 settings.historyLimit,
                 settings.kept);
         this.types = settings.types;
@@ -98,14 +97,9 @@ public final class TaskQueue implements AutoCloseable {
         this.workers = new TaskWorkers(
                 index,
                 types,
-                new TaskRunner(new Backoff(settings.random), pauses, storeWaits),
+                new TaskRunner(new Backoff(settings.random), pauses),
                 new TaskWorkers.Settings(
-                        index.newId().value(),
-                        settings.workers,
-                        executor,
-                        settings.executor.orElse(spareExecutor),
-                        settings.location,
-                        timer::wake));
+                        settings.workers, executor, settings.executor.orElse(spareExecutor), timer::wake));
         this.maxPending = settings.maxPending;
         this.savedOnRetry = settings.savedOnRetry;
         this.closeTimeout = settings.closeTimeout;
@@ -125,6 +119,11 @@ public final class TaskQueue implements AutoCloseable {
     /** Adds a type as {@link TaskQueueBuilder#type} does, for a handler that needs the queue. Called before {@link #start}. */
     public void addType(String name, TaskOptions options, TaskHandler handler) {
         types.add(name, options, handler);
+    }
+
+    /** Adds the handler of a {@linkplain TaskQueueBuilder#declare declared} type. Called before {@link #start}. */
+    public void addType(JobType<?> type, TaskOptions options, TaskHandler handler) {
+        types.add(type.name(), options, handler);
     }
 
     /** Starts no tasks of some types for some time, not even interrupted ones. Replaces an earlier delay. */
@@ -163,7 +162,8 @@ public final class TaskQueue implements AutoCloseable {
         Task task;
         synchronized (index) {
             requireCapacity();
-            task = TaskTransitions.created(index.newId(), request, index.clock().instant());
+            task = types.decoded(TaskTransitions.created(
+                    index.newId(), request, index.clock().instant()));
             index.add(task);
         }
         timer.wake();
@@ -200,17 +200,20 @@ public final class TaskQueue implements AutoCloseable {
 
     /** Tells whether a task is running, and only waits for its store. Takes no lock. */
     public boolean isStalled(Task task) {
-        return storeWaits.isStalled(task);
+        return workers.isStalled(task);
     }
 
-    /** Tells whether a task is due, and waits for a stalled one at its location. Takes no lock. */
-    public boolean isBehindStalled(Task task) {
-        return workers.isBehindStalled(task);
+    /**
+     * Tells whether a task is stalled, or is due and waits for a stalled one at its location. The job of its coordinator then counts as
+     * stalled too, and lets other jobs run. Takes no lock.
+     */
+    public boolean waitsForStore(Task task) {
+        return workers.isStalled(task) || workers.isBehindStalled(task);
     }
 
     /** Tells whether the last error of a task is a failure of its store that may be transient. Takes no lock. */
     public boolean lastErrorIsOutage(Task task) {
-        return storeWaits.lastErrorIsOutage(task);
+        return task.storeFault().isOutage();
     }
 
     /** Returns the time by the clock of this queue. */
@@ -231,6 +234,21 @@ public final class TaskQueue implements AutoCloseable {
     /** Returns all tasks of one type, the newest first. Takes no lock. */
     public Stream<Task> tasks(String type) {
         return tasks().stream().filter(task -> task.type().equals(type)).map(workers::withProgress);
+    }
+
+    /** Returns the jobs of one type whose payload is readable, the newest first. Takes no lock. */
+    public Stream<Task> tasks(JobType<?> type) {
+        return tasks().stream().filter(type::matches).map(workers::withProgress);
+    }
+
+    /** Returns what a task works on. The payloads of the host's tasks are never read. */
+    public JobSubject subjectOf(Task task) {
+        return types.subjectOf(task);
+    }
+
+    /** Returns the word by which messages name a task. */
+    public String nounOf(Task task) {
+        return types.declarationOf(task).map(JobType::noun).orElse(task.type());
     }
 
     /**
@@ -313,20 +331,21 @@ public final class TaskQueue implements AutoCloseable {
     }
 
     /**
-     * Changes the payload of a task that has not ended. Unlike a saved text, the change survives a retry. A running attempt keeps its payload.
+     * Changes the input of a job that has not ended. Unlike a saved text, the change survives a retry. A running attempt keeps its input.
      *
-     * @return the task after this call
-     * @throws UnknownTaskException if the task does not exist
+     * @return the input after this call
+     * @throws UnknownTaskException if the job does not exist
      * @throws TaskStoreException if the change could not be stored
      */
-    public Task amend(TaskId id, UnaryOperator<String> change) {
+    public <I> I amend(TaskId id, JobType<I> type, UnaryOperator<I> change) {
         Instant now = index.clock().instant();
-        return index.update(
-                        id,
-                        current -> Optional.of(change.apply(current.payload()))
-                                .filter(payload -> !current.state().isFinal() && !payload.equals(current.payload()))
-                                .map(payload -> TaskTransitions.amended(current, payload, now)))
-                .orElseGet(() -> current(id));
+        Optional<Task> amended = index.update(
+                id,
+                current -> Optional.of(change.apply(type.inputOf(current)))
+                        .filter(input -> !current.state().isFinal() && !input.equals(type.inputOf(current)))
+                        .map(input -> types.decoded(
+                                TaskTransitions.amended(current, type.encoder().apply(input), now))));
+        return type.inputOf(amended.orElseGet(() -> current(id)));
     }
 
     /** Makes a waiting task due when the wall clock shows its time, although that clock may have been set since the task was stored. */

@@ -10,6 +10,7 @@ import dev.outrigger.text.Bounds;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -35,7 +36,6 @@ public final class TaskQueueBuilder {
     int historyLimit = 1_000;
     Function<Collection<Task>, Set<TaskId>> kept = tasks -> Set.of();
     Function<Task, Optional<String>> savedOnRetry = Task::saved;
-    Function<Task, String> location = task -> "";
     Duration closeTimeout = Duration.ofSeconds(10);
     InstantSource clock = InstantSource.system();
     LongSupplier nanoTime = System::nanoTime;
@@ -44,6 +44,12 @@ public final class TaskQueueBuilder {
 
     TaskQueueBuilder(TaskStore store) {
         this.store = requireNonNull(store, "store");
+    }
+
+    /** Declares the types of the library, whose payloads the queue decodes. That includes types for which this node has no handler. */
+    public TaskQueueBuilder declare(List<JobType<?>> libraryTypes) {
+        libraryTypes.forEach(types::declare);
+        return this;
     }
 
     /**
@@ -64,17 +70,6 @@ public final class TaskQueueBuilder {
     public TaskQueueBuilder workers(int number) {
         Bounds.requireAtLeast(1, "workers", number);
         this.workers = number;
-        return this;
-    }
-
-    /**
-     * Sets how to find a task's location. While a task only waits for its store, others of its type start unless they have the same location.
-     * Default: all have the same.
-     *
-     * @param newLocation must not block or call the queue
-     */
-    public TaskQueueBuilder locations(Function<Task, String> newLocation) {
-        this.location = requireNonNull(newLocation, "location");
         return this;
     }
 

@@ -2,23 +2,36 @@ package dev.outrigger.backup.internal.job.queue;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
-import dev.outrigger.backup.store.StoreErrorFormat;
+import dev.outrigger.backup.internal.repository.MissingKeyException;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.log.ExpectedFailure;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
 import dev.outrigger.task.Task;
+import dev.outrigger.task.Task.StoreFault;
+import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
+import dev.outrigger.task.TaskFailure.Kind;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.text.Sentences;
+import java.io.IOException;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Runs handlers and returns the outcome. No exception of a handler gets past this class. */
-final class TaskRunner {
+/**
+ * Runs handlers, and turns their exceptions into outcomes. No other class decides whether a job fails, waits or is tried again. No exception
+ * of a handler gets past this class.
+ */
+public final class TaskRunner {
 
     private static final Log LOG = Log.of("outrigger.task");
 
@@ -29,6 +42,8 @@ final class TaskRunner {
     private static final String NO_MEMORY =
             "This node has no memory left. Give its Java process more memory, or lower backup-parallel-shards.";
 
+    private static final String RESTORING = "A restore has priority. This job begins again by itself after it.";
+
     private static final Pattern BETWEEN_SENTENCES = Pattern.compile("(?<=\\.) ");
 
     /** A task that waits is logged about once an hour. */
@@ -36,7 +51,6 @@ final class TaskRunner {
 
     private final Backoff backoff;
     private final JobPauses pauses;
-    private final StoreWaits storeWaits;
 
     /** Computes the next version of a task at the end of an attempt. */
     @FunctionalInterface
@@ -45,10 +59,9 @@ final class TaskRunner {
         Task apply(Task task, Instant now);
     }
 
-    TaskRunner(Backoff backoff, JobPauses pauses, StoreWaits storeWaits) {
+    TaskRunner(Backoff backoff, JobPauses pauses) {
         this.backoff = backoff;
         this.pauses = pauses;
-        this.storeWaits = storeWaits;
     }
 
     /** Runs a handler for one attempt. */
@@ -59,18 +72,10 @@ final class TaskRunner {
             TaskResult result = requireNonNull(
                     new HostPauseRecorder(pauses, job).runJob(() -> runWatched(handler, attempt)), "result");
             return (task, now) -> TaskTransitions.completed(task, result, now);
-        } catch (TaskFailure e) {
-            return outcomeOfFailure(attempt, e);
-        } catch (Exception
-                | OutOfMemoryError e) { // Foreign code: this only ends the attempt, and memory may come back.
+        } catch (Throwable e) { // Foreign code: this only ends the attempt, and must not end the worker thread.
             // An interrupt was meant for this attempt, and must not affect the next one on this thread.
             Thread.interrupted();
-            return e instanceof OutOfMemoryError
-                    ? outcomeWithoutMemory(attempt, e)
-                    : outcomeOfException(attempt, e, UNEXPECTED);
-        } catch (Throwable e) { // Any other Error is probably permanent, and must not end the worker thread.
-            log(attempt, e, false);
-            return (task, now) -> withCause(TaskTransitions.failed(task, UNEXPECTED, now), e);
+            return outcomeOf(attempt, e);
         }
     }
 
@@ -84,98 +89,135 @@ final class TaskRunner {
 
     /** Returns the outcome of an attempt that ended before this class could return one, probably since there was no memory. */
     Outcome withoutOutcome(TaskAttempt attempt) {
-        return outcomeWithoutMemory(attempt, new IllegalStateException("the attempt has no outcome"));
+        return outcomeOf(attempt, new OutOfMemoryError("the attempt has no outcome"));
     }
 
-    /** The task waits, because nobody knows how long the memory is full. */
-    private Outcome outcomeWithoutMemory(TaskAttempt attempt, Throwable reason) {
-        return attempt.mayWait() && !attempt.isStopping()
-                ? outcomeOfFailure(attempt, TaskFailure.waiting(NO_MEMORY, reason))
-                : outcomeOfException(attempt, reason, NO_MEMORY);
+    /** Tells whether an attempt that ends with a failure is the last of its task, unless that is canceled. Needs no memory. */
+    public static boolean isFinal(TaskContext attempt, Throwable failure) {
+        Kind kind = kindOf(attempt, failure);
+        return kind == Kind.TERMINAL
+                || (kind == Kind.RETRYABLE && isLastAttempt(attempt.task()) && !attempt.isStopping());
     }
 
-    private Outcome outcomeOfFailure(TaskAttempt attempt, TaskFailure failure) {
-        String error = String.valueOf(failure.getMessage());
-        if (failure.kind() == TaskFailure.Kind.RETRYABLE) {
-            return outcomeOfException(attempt, failure, error);
+    private static boolean isLastAttempt(Task task) {
+        return task.attempts() >= task.maxAttempts();
+    }
+
+    private static Kind kindOf(TaskContext attempt, Throwable failure) {
+        if (failure instanceof OutOfMemoryError) { // Nobody knows how long the memory is full.
+            return attempt.mayWait() && !attempt.isStopping() ? Kind.WAITING : Kind.RETRYABLE;
         }
-        if (failure.kind() == TaskFailure.Kind.WAITING && attempt.mayWait()) {
-            return outcomeOfWait(attempt, error, failure);
+        Kind kind = kindOf(failure);
+        return kind == Kind.WAITING && !attempt.mayWait() ? Kind.TERMINAL : kind;
+    }
+
+    /** A job waits for a key, a restore, or a store that does not answer. If the store refuses, another attempt would fail too. */
+    private static Kind kindOf(Throwable failure) {
+        if (failure instanceof TaskFailure own) {
+            return own.kind();
         }
-        log(attempt, failure, false);
-        return (task, now) -> withCause(TaskTransitions.failed(task, error, now), failure);
-    }
-
-    /** Remembers the kind of failure that the last error of a task describes. */
-    private Task withCause(Task task, Throwable failure) {
-        storeWaits.setError(task.id(), failure instanceof TaskFailure ? failure.getCause() : null);
-        return task;
-    }
-
-    private Outcome outcomeOfWait(TaskAttempt attempt, String error, TaskFailure failure) {
-        String reason = String.valueOf(failure.getCause()); // Only for the log: it may contain paths of the machine.
-        int waits = attempt.task().waits();
-        if (waits % LOGGED_WAITS == 0 && !attempt.isStopping()) {
-            entry(attempt.task())
-                    .with("reason", withoutSentences(reason, error))
-                    .log(Sentences.join("The " + kindOf(attempt.task()) + " job waits, and is tried again", error));
+        if (failure instanceof StoreException store) {
+            return store.isPermanent() ? Kind.TERMINAL : Kind.WAITING;
         }
-        return (task, now) -> task.cancelRequested() || attempt.isCanceled()
-                ? TaskTransitions.canceled(task, now)
-                : withCause(
-                        TaskTransitions.waiting(task, error, now.plus(backoff.delayAfterWaits(waits + 1)), now),
-                        failure);
-    }
-
-    /** If the handler was asked to stop, the exception is the expected reaction and not a failure. */
-    private Outcome outcomeOfException(TaskAttempt attempt, Throwable exception, String error) {
-        if (attempt.isCanceled()) {
-            return TaskTransitions::canceled;
+        if (failure instanceof MissingKeyException || yieldsToRestore(failure)) {
+            return Kind.WAITING;
         }
-        if (attempt.isStopping()) {
-            return TaskTransitions::released;
+        // An Error is probably permanent.
+        return failure instanceof Exception && !(failure instanceof RejectedRequestException)
+                ? Kind.RETRYABLE
+                : Kind.TERMINAL;
+    }
+
+    private static boolean yieldsToRestore(Throwable failure) {
+        return failure instanceof JobStoppedException stop && stop.reason() == JobStoppedException.Reason.RESTORING;
+    }
+
+    /** Returns the error for clients; empty if the failure is unexpected. */
+    private static Optional<String> errorOf(TaskAttempt attempt, Throwable failure) {
+        if (failure instanceof TaskFailure || failure instanceof RejectedRequestException) {
+            return Optional.of(String.valueOf(failure.getMessage()));
         }
-        log(attempt, exception, attempt.task().attempts() < attempt.task().maxAttempts());
-        return (task, now) -> task.cancelRequested()
-                ? TaskTransitions.canceled(task, now)
-                : withCause(failedOrRescheduled(task, error, now), exception);
+        if (failure instanceof IOException io && attempt.isOfLibrary()) {
+            return Optional.of(JobErrors.describe(io));
+        }
+        if (failure instanceof OutOfMemoryError) {
+            return Optional.of(NO_MEMORY);
+        }
+        return yieldsToRestore(failure) ? Optional.of(RESTORING) : Optional.empty();
     }
 
-    /** The task is tried again if it has attempts left. */
-    private Task failedOrRescheduled(Task task, String error, Instant now) {
-        return task.attempts() >= task.maxAttempts()
-                ? TaskTransitions.failed(task, error, now)
-                : TaskTransitions.rescheduled(task, error, now.plus(backoff.delayAfter(task.attempts())), now);
+    /** Returns what the log shows beside the error. */
+    private static @Nullable Throwable causeOf(Throwable failure) {
+        if (failure instanceof RejectedRequestException) {
+            return null;
+        }
+        return failure instanceof TaskFailure ? failure.getCause() : failure;
     }
 
-    /** Logs a failed attempt. A {@link TaskFailure} is expected, so its message is logged, and only its cause can have a stack trace. */
-    private static void log(TaskAttempt attempt, Throwable reason, boolean isRepeated) {
-        Task task = attempt.task();
-        String line = "Attempt " + task.attempts() + " at " + kindOf(task) + " " + task.id() + " failed"
-                + (isRepeated ? ", and the node tries again" : "");
-        if (reason instanceof TaskFailure failure) {
-            entry(task).cause(failure.getCause()).log(Sentences.join(line, beyondCause(failure)));
+    private static StoreFault faultOf(@Nullable Throwable cause) {
+        if (!(cause instanceof StoreException store) || cause instanceof StoreFullException) {
+            return StoreFault.NONE;
+        }
+        if (store.isPermanent()) {
+            return StoreFault.REFUSED;
+        }
+        return store.blamesStore() ? StoreFault.UNAVAILABLE : StoreFault.LOCAL;
+    }
+
+    private Outcome outcomeOf(TaskAttempt attempt, Throwable failure) {
+        Kind kind = kindOf(attempt, failure);
+        if (kind == Kind.RETRYABLE && attempt.isStopping()) { // The exception is the expected reaction, and no failure.
+            return attempt.isCanceled() ? TaskTransitions::canceled : TaskTransitions::released;
+        }
+        boolean isFinal = kind == Kind.TERMINAL || isLastAttempt(attempt.task());
+        Optional<String> expected = errorOf(attempt, failure);
+        String error = expected.orElse(UNEXPECTED);
+        Throwable cause = causeOf(failure);
+        if (kind == Kind.WAITING) {
+            logWait(attempt, error, cause);
         } else {
-            entry(task).cause(reason).log(line);
+            logFailure(attempt, expected, cause, isFinal);
         }
-    }
-
-    /** Returns the manual's word for the type of a task. Each log entry also has the type itself as a field. */
-    private static String kindOf(Task task) {
-        return switch (task.type()) {
-            case "gc" -> "cleanup";
-            case "verify", "scrub" -> "verification";
-            case "prove", "prove-shards" -> "test restore";
-            case "backup-shards" -> "backup";
-            default -> task.type();
+        StoreFault fault = faultOf(cause);
+        return (task, now) -> {
+            if (kind != Kind.TERMINAL && (task.cancelRequested() || attempt.isCanceled())) {
+                return TaskTransitions.canceled(task, now);
+            }
+            if (kind == Kind.WAITING) {
+                Instant due = now.plus(backoff.delayAfterWaits(task.waits() + 1));
+                return TaskTransitions.waiting(task, error, fault, due, now);
+            }
+            return isFinal
+                    ? TaskTransitions.failed(task, error, fault, now)
+                    : TaskTransitions.rescheduled(
+                            task, error, fault, now.plus(backoff.delayAfter(task.attempts())), now);
         };
     }
 
+    private static void logWait(TaskAttempt attempt, String error, @Nullable Throwable cause) {
+        if (attempt.task().waits() % LOGGED_WAITS == 0 && !attempt.isStopping()) {
+            entry(attempt.task())
+                    .with(
+                            "reason",
+                            withoutSentences(String.valueOf(cause), error)) // It may contain paths of the machine.
+                    .log(Sentences.join("The " + attempt.noun() + " job waits, and is tried again", error));
+        }
+    }
+
+    /** Logs a failed attempt. The error of an expected failure is logged, and only its cause can have a stack trace. */
+    private static void logFailure(
+            TaskAttempt attempt, Optional<String> error, @Nullable Throwable cause, boolean isFinal) {
+        Task task = attempt.task();
+        String line = "Attempt " + task.attempts() + " at " + attempt.noun() + " " + task.id() + " failed"
+                + (isFinal ? "" : ", and the node tries again");
+        entry(task)
+                .cause(cause)
+                .log(error.map(text -> Sentences.join(line, beyondCause(text, cause)))
+                        .orElse(line));
+    }
+
     /** Returns the error without the sentences that the log would repeat when it appends the message of an expected cause. */
-    private static String beyondCause(TaskFailure failure) {
-        Throwable cause = failure.getCause();
-        String message = String.valueOf(failure.getMessage());
-        String error = cause instanceof ExpectedFailure ? StoreErrorFormat.withoutPrefix(message) : message;
+    private static String beyondCause(String error, @Nullable Throwable cause) {
         String added = cause instanceof ExpectedFailure ? String.valueOf(cause.getMessage()) : "";
         return error.contains(added)
                 ? error

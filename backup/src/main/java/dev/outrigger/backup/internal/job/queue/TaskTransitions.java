@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.job.queue;
 
 import dev.outrigger.task.Task;
+import dev.outrigger.task.Task.StoreFault;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskLease;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
@@ -24,26 +24,17 @@ final class TaskTransitions {
     }
 
     /** A worker has claimed the task. */
-    static Task claimed(Task task, TaskLease lease, Instant now) {
+    static Task claimed(Task task, Instant now) {
         TaskBuilder next = TaskBuilder.of(task);
         next.state = TaskState.RUNNING;
         next.attempts++;
         next.fencingToken++;
-        next.lease = Optional.of(lease);
-        next.progress = stopped(WaitPhase.removeFrom(task.progress())); // The last process may have died.
+        next.progress = stopped(task.progress()); // The last process may have died.
         return next.buildNext(now);
     }
 
-    /** The worker renews its lease and reports its progress. */
-    static Task renewed(Task task, TaskLease lease, TaskProgress progress, Instant now) {
-        TaskBuilder next = TaskBuilder.of(task);
-        next.lease = Optional.of(lease);
-        next.progress = progress;
-        return next.buildNext(now);
-    }
-
-    /** The running task begins or ends a wait. */
-    static Task recounted(Task task, int attempts, TaskProgress progress, Instant now) {
+    /** The running task has made progress, or begins or ends a wait. */
+    static Task progressed(Task task, int attempts, TaskProgress progress, Instant now) {
         return TaskBuilder.of(withProgress(task, attempts, progress)).buildNext(now);
     }
 
@@ -67,9 +58,9 @@ final class TaskTransitions {
         return next.buildNext(now);
     }
 
-    static Task failed(Task task, String error, Instant now) {
+    static Task failed(Task task, String error, StoreFault fault, Instant now) {
         TaskBuilder next = ended(task, TaskState.FAILED, now);
-        next.lastError = error(error);
+        setError(next, error, fault);
         return next.buildNext(now);
     }
 
@@ -81,24 +72,23 @@ final class TaskTransitions {
         TaskBuilder next = TaskBuilder.of(task);
         next.state = state;
         next.progress = stopped(task.progress());
-        next.lease = Optional.empty();
         next.finishedAt = Optional.of(now);
         return next;
     }
 
     /** The attempt failed, and the task is tried again later. */
-    static Task rescheduled(Task task, String error, Instant due, Instant now) {
+    static Task rescheduled(Task task, String error, StoreFault fault, Instant due, Instant now) {
         TaskBuilder next = pending(task, due);
-        next.lastError = error(error);
+        setError(next, error, fault);
         return next.buildNext(now);
     }
 
     /** The task waits for something outside of this process: the attempt is not counted. */
-    static Task waiting(Task task, String error, Instant due, Instant now) {
+    static Task waiting(Task task, String error, StoreFault fault, Instant due, Instant now) {
         TaskBuilder next = pending(task, due);
         next.attempts--;
         next.waits++;
-        next.lastError = error(error);
+        setError(next, error, fault);
         return next.buildNext(now);
     }
 
@@ -124,7 +114,6 @@ final class TaskTransitions {
         next.state = TaskState.PENDING;
         next.due = due;
         next.progress = stopped(task.progress());
-        next.lease = Optional.empty();
         next.finishedAt = Optional.empty();
         return next;
     }
@@ -147,6 +136,13 @@ final class TaskTransitions {
         return next.buildNext(now);
     }
 
+    /** Returns the same version with its decoded payload. */
+    static Task withInput(Task task, Optional<Object> input) {
+        TaskBuilder same = TaskBuilder.of(task);
+        same.input = input;
+        return same.build();
+    }
+
     /** Returns the same version with newer progress. */
     static Task withProgress(Task task, int attempts, TaskProgress progress) {
         TaskBuilder same = TaskBuilder.of(task);
@@ -155,7 +151,8 @@ final class TaskTransitions {
         return same.build();
     }
 
-    private static Optional<String> error(String text) {
-        return Optional.of(Excerpt.of(text, MAX_ERROR_CHARS));
+    private static void setError(TaskBuilder next, String error, StoreFault fault) {
+        next.lastError = Optional.of(Excerpt.of(error, MAX_ERROR_CHARS));
+        next.storeFault = fault;
     }
 }

@@ -3,20 +3,24 @@ package dev.outrigger.backup.internal.job.queue;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.context.JobTransferLock;
+import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskOptions;
-import dev.outrigger.task.internal.TaskType;
+import dev.outrigger.task.TaskRequest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The task types with a handler, and the number of ended tasks of each. Safe for use by any thread. */
+/** The types that the library has declared, the types with a handler, and the number of ended tasks of each. Safe for use by any thread. */
 final class TaskTypes {
 
     /** Counts all types without a handler, so that unexpected stored tasks create no new metrics. */
     static final String UNKNOWN = "unknown";
 
+    private static final Log LOG = Log.of("outrigger.task");
+
+    private final Map<String, JobType<?>> declared = new ConcurrentHashMap<>();
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();
     private final Map<String, Long> completed = new ConcurrentHashMap<>();
     private final Map<String, Long> failed = new ConcurrentHashMap<>();
@@ -27,9 +31,33 @@ final class TaskTypes {
         failed.put(UNKNOWN, 0L);
     }
 
+    void declare(JobType<?> type) {
+        declared.put(type.name(), type);
+    }
+
+    /** Returns the declaration of a task's type; empty for a type of the host, or of another version. */
+    Optional<JobType<?>> declarationOf(Task task) {
+        return Optional.ofNullable(declared.get(task.type()));
+    }
+
+    /** Returns a task with its input, if its type is declared and its payload is readable. No other code decodes a payload. */
+    Task decoded(Task task) {
+        try {
+            return TaskTransitions.withInput(
+                    task, declarationOf(task).map(type -> type.decoder().apply(task.payload())));
+        } catch (RuntimeException e) {
+            LOG.warn("The request in the record of {} is unreadable, so the node ignores it", task, e);
+            return TaskTransitions.withInput(task, Optional.empty());
+        }
+    }
+
+    JobSubject subjectOf(Task task) {
+        return declarationOf(task).flatMap(type -> type.subjectOf(task)).orElse(JobSubject.of(JobSubject.Role.MAIN));
+    }
+
     /** @throws IllegalArgumentException if the name is malformed, reserved or in use */
     void add(String name, TaskOptions options, TaskHandler handler) {
-        String type = new TaskType(name).value();
+        String type = TaskRequest.of(name, "").type(); // validates the name
         Entry entry = new Entry(
                 requireNonNull(options, "options"), requireNonNull(handler, "handler"), new JobTransferLock());
         if (type.equals(UNKNOWN) || entries.putIfAbsent(type, entry) != null) {

@@ -4,9 +4,9 @@ import dev.outrigger.backup.internal.context.JobPrecedence;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
 import dev.outrigger.task.Task;
+import dev.outrigger.task.Task.StoreFault;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskLease;
 import dev.outrigger.task.TaskState;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 
 /**
  * Claims tasks that are due, runs their handlers and stores the outcomes. {@link #tick} is for one thread at a time; all other methods are
@@ -25,9 +24,6 @@ import java.util.function.Function;
 final class TaskWorkers {
 
     private static final Log LOG = Log.of("outrigger.task");
-
-    /** The duration of a lease. Workers renew it three times in this time, and store the progress then. */
-    private static final Duration LEASE = Duration.ofSeconds(30);
 
     private static final Duration FAILURE_DELAY = Duration.ofSeconds(5);
 
@@ -41,6 +37,10 @@ final class TaskWorkers {
     private static final String NO_HANDLER =
             "This node does not know this type of job, which another version of the host has recorded."
                     + " Retry the job with that version, if you still need it.";
+
+    private static final String UNREADABLE =
+            "The request in the record of this job is damaged, or another version has written it."
+                    + " Request the job again, if you still need it.";
 
     private static final Comparator<Task> ORDER =
             Comparator.comparingInt(Task::priority).thenComparing(Task::due).thenComparing(Task::id);
@@ -59,20 +59,12 @@ final class TaskWorkers {
     /**
      * The settings of the workers.
      *
-     * @param owner identifies this queue in its leases
      * @param concurrency how many tasks run at the same time, without those that have stalled
      * @param executor runs handlers
      * @param spare runs handlers while stalled tasks occupy the threads of the executor
-     * @param location as {@link TaskQueueBuilder#locations} describes it
      * @param wake called by any thread to request a tick at once
      */
-    record Settings(
-            String owner,
-            int concurrency,
-            Executor executor,
-            Executor spare,
-            Function<Task, String> location,
-            Runnable wake) {}
+    record Settings(int concurrency, Executor executor, Executor spare, Runnable wake) {}
 
     TaskWorkers(TaskIndex index, TaskTypes types, TaskRunner runner, Settings settings) {
         this.index = index;
@@ -81,7 +73,7 @@ final class TaskWorkers {
         this.settings = settings;
     }
 
-    /** Renews leases, publishes progress, tries again to store outcomes, and starts tasks that are due. */
+    /** Publishes and stores progress, tries again to store outcomes, and starts tasks that are due. */
     void tick(Instant now) {
         running.values().forEach(attempt -> tick(attempt, now));
         unrecordedOutcomes.forEach((id, outcome) -> recordOutcome(id, outcome));
@@ -113,17 +105,7 @@ final class TaskWorkers {
         }
         attempt.recordWait();
         attempt.publishProgress();
-        if (!attempt.recordedAt().plus(LEASE.dividedBy(3)).isAfter(now)) {
-            try {
-                attempt.renew(lease(now));
-            } catch (TaskStoreException e) {
-                LOG.warn("The progress of {} could not be stored", attempt.task(), e);
-            }
-        }
-    }
-
-    private TaskLease lease(Instant now) {
-        return new TaskLease(settings.owner, now.plus(LEASE));
+        attempt.storeProgress(now);
     }
 
     private Optional<Task> next() {
@@ -166,15 +148,12 @@ final class TaskWorkers {
 
     private boolean yieldsAtLocation(Task task, TaskAttempt other) {
         return JobPrecedence.NEW_JOB_TO_SAME_TYPE_AND_LOCATION.yieldsWhile(other.activity())
-                && shareLocation(task, other.task());
+                && placeOf(task).equals(placeOf(other.task()));
     }
 
-    private boolean shareLocation(Task task, Task other) {
-        try {
-            return settings.location.apply(task).equals(settings.location.apply(other));
-        } catch (RuntimeException e) {
-            return false; // The payload is unreadable, which the handler reports.
-        }
+    /** A task without a location, such as a restore, holds up only those with the same payload. No two restores have the same table. */
+    private String placeOf(Task task) {
+        return types.subjectOf(task).location().orElse(task.payload());
     }
 
     private void claimAndRun(Task task, Instant now) {
@@ -193,19 +172,16 @@ final class TaskWorkers {
     }
 
     private Task claim(Task task, Instant now) {
-        index.storeWaits().setStalled(task.id(), false); // The last process may have died during a wait.
         if (types.find(task.type()).isEmpty()) {
-            return failed(task, NO_HANDLER, now);
+            return TaskTransitions.failed(task, NO_HANDLER, StoreFault.NONE, now);
+        }
+        if (types.declarationOf(task).isPresent() && task.input().isEmpty()) {
+            return TaskTransitions.failed(task, UNREADABLE, StoreFault.NONE, now);
         }
         if (task.state() == TaskState.RUNNING && task.attempts() >= task.maxAttempts() && !task.cancelRequested()) {
-            return failed(task, PROCESS_DIED, now);
+            return TaskTransitions.failed(task, PROCESS_DIED, StoreFault.NONE, now);
         }
-        return TaskTransitions.claimed(task, lease(now), now);
-    }
-
-    private Task failed(Task task, String error, Instant now) {
-        index.storeWaits().setError(task.id(), null);
-        return TaskTransitions.failed(task, error, now);
+        return TaskTransitions.claimed(task, now);
     }
 
     private void run(Task claimed) {
@@ -214,7 +190,7 @@ final class TaskWorkers {
             return;
         }
         TaskTypes.Entry type = types.find(claimed.type()).orElseThrow();
-        TaskAttempt attempt = new TaskAttempt(index, claimed, type, settings.wake);
+        TaskAttempt attempt = new TaskAttempt(index, claimed, type, types.declarationOf(claimed), settings.wake);
         running.put(claimed.id(), attempt);
         if (index.find(claimed.id()).filter(Task::cancelRequested).isPresent()) {
             attempt.cancel(); // Requested before or during the claim.
@@ -304,13 +280,17 @@ final class TaskWorkers {
     }
 
     /**
-     * Returns a task as clients see it. A task that is queued behind a stalled one is shown as waiting for the store. The job of its coordinator then
-     * counts as stalled too, and lets other jobs run.
+     * Returns a task as clients see it. A task that is queued behind a stalled one is shown as waiting for the store.
      */
     Task shown(Task stored) {
         return isBehindStalled(stored)
                 ? TaskTransitions.withProgress(stored, stored.attempts(), WaitPhase.STORE.addTo(stored.progress()))
                 : withProgress(stored);
+    }
+
+    boolean isStalled(Task task) {
+        TaskAttempt attempt = running.get(task.id());
+        return attempt != null && task.state() == TaskState.RUNNING && attempt.isStalled();
     }
 
     boolean isBehindStalled(Task task) {

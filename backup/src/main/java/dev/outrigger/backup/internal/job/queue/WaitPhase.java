@@ -5,10 +5,7 @@ import dev.outrigger.task.TaskProgress;
 import dev.outrigger.text.Excerpt;
 import java.util.OptionalLong;
 
-/**
- * What a running task waits for. Its words begin the phase of the task. They are a format and must not change: the records of jobs store
- * them, and coordinators of other releases read them.
- */
+/** What a running task waits for. People see it at the beginning of the phase. The record of the task does not store it. */
 public enum WaitPhase {
     NONE(""),
     STORE("waits for the store"),
@@ -20,14 +17,6 @@ public enum WaitPhase {
 
     WaitPhase(String words) {
         this.words = words;
-    }
-
-    /** Decodes the phase of a task of another member or of an earlier process. For its own tasks, a node asks its queue. */
-    public static WaitPhase of(String phase) {
-        if (phase.startsWith(STORE.words)) {
-            return STORE;
-        }
-        return phase.startsWith(JOB.words) ? JOB : NONE;
     }
 
     static WaitPhase of(StoreWaitTracker storeWaits) {
@@ -43,21 +32,11 @@ public enum WaitPhase {
     }
 
     TaskProgress addTo(TaskProgress now) {
-        return this == NONE ? now : withPhase(now, now.phase().isEmpty() ? words : words + "; " + now.phase());
-    }
-
-    /** Removes the wait prefix from a stored phase. The prefix remains if the previous process has ended during a wait. */
-    static TaskProgress removeFrom(TaskProgress stored) {
-        WaitPhase wait = of(stored.phase());
-        return wait == NONE
-                ? stored
-                : withPhase(
-                        stored, stored.phase().substring(wait.words.length()).replaceFirst("^; ", ""));
-    }
-
-    private static TaskProgress withPhase(TaskProgress now, String phase) {
+        if (this == NONE) {
+            return now;
+        }
         return new TaskProgress(
-                shorten(phase),
+                shorten(now.phase().isEmpty() ? words : words + "; " + now.phase()),
                 now.doneBytes(),
                 now.totalBytes(),
                 now.doneShards(),

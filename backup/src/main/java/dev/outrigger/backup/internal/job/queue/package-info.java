@@ -1,4 +1,4 @@
-/** The task queue: its workers, leases and retries, and the stores of tasks. */
+/** The task queue: its workers and retries, and the stores of tasks. */
 @NullMarked
 package dev.outrigger.backup.internal.job.queue;
 

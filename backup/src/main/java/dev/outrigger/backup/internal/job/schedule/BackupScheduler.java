@@ -10,6 +10,8 @@ import dev.outrigger.backup.internal.job.StoredBackupTaskPayload;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.VerifyTask;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
+import dev.outrigger.backup.internal.job.queue.JobSubject;
+import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
@@ -44,6 +46,15 @@ import java.util.random.RandomGenerator;
 public class BackupScheduler implements TaskHandler {
 
     public static final String TYPE = "schedule";
+
+    public static final JobType<String> JOB = new JobType<>(
+            TYPE,
+            "schedule",
+            JobType.Start.AFTER_SIDECAR,
+            String.class,
+            text -> text,
+            text -> text,
+            _ -> JobSubject.of(JobSubject.Role.BACKGROUND));
 
     private static final String IF_LATE = "The node was down or busy, and runs the job at its next planned time."
             + " To allow a later start, raise backup-latest-delay.";

@@ -146,20 +146,21 @@ public final class ClusterTopology implements Topology {
 
     @Override
     public Optional<Location> writesTo(Task job) {
-        return job.type().equals(ShardTask.TYPE)
-                ? Optional.of(Location.parse(ShardBackupHandler.requestOf(job).location()))
-                : Topology.super.writesTo(job);
+        return ShardTask.JOB
+                .findInput(job)
+                .map(request -> Location.parse(request.location()))
+                .or(() -> Topology.super.writesTo(job));
     }
 
     /** Restore tasks only follow a restore. Several run at a time, so that none delays another. */
     @Override
     public void open(TaskOptions options) {
         ShardTask shardTask = new ShardTask(services, shardHandler, testRestore, placement);
-        services.queue().addType(ShardTask.TYPE, options, shardTask);
-        services.queue().addType(ShardTask.TEST_RESTORE_TYPE, options, shardTask);
+        services.queue().addType(ShardTask.JOB, options, shardTask);
+        services.queue().addType(ShardTask.TEST_RESTORE_JOB, options, shardTask);
         services.queue()
                 .addType(
-                        RestoreTask.TYPE,
+                        RestoreTask.JOB,
                         options.withCleanupOnCancel().concurrency(MAX_FOLLOWED_RESTORES),
                         task -> new FollowRestoreTask(services, task, restores, placement, pollInterval, clock).run());
         services.restoreGate().closeUntilKnown();

@@ -10,7 +10,6 @@ import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.job.queue.UnknownTaskException;
-import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.backup.internal.node.http.JobJson;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
@@ -24,6 +23,7 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
+import dev.outrigger.task.Task.StoreFault;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.text.IoCause;
 import java.io.IOException;
@@ -144,8 +144,7 @@ public final class HttpMemberClient implements MemberClient {
             if (task.isEmpty()) {
                 return UNKNOWN;
             }
-            JsonObject own = JsonReader.object(JobJson.of(queue, task.get()), PeerClient.MAX_RESPONSE_BYTES);
-            return progress(own, queue.isStalled(task.get()) || queue.isBehindStalled(task.get()), request);
+            return progress(JsonReader.object(JobJson.of(queue, task.get()), PeerClient.MAX_RESPONSE_BYTES), request);
         }
         PeerClient.Response response = send(member, "/jobs/" + job, new byte[0]);
         if (response.status() == NOT_FOUND) {
@@ -154,22 +153,17 @@ public final class HttpMemberClient implements MemberClient {
         if (response.status() != OK) {
             throw new PeerException(response.error());
         }
-        JsonObject other = response.json();
-        return progress(other, waitsForStore(other), request);
+        return progress(response.json(), request);
     }
 
-    /** Reads the phase, since that is where members of all releases report it. */
-    private static boolean waitsForStore(JsonObject job) {
-        return job.optionalObject("progress")
-                .flatMap(progress -> progress.optionalString("phase"))
-                .filter(phase -> WaitPhase.of(phase) == WaitPhase.STORE)
-                .isPresent();
-    }
-
-    private static Progress progress(JsonObject job, boolean waits, ShardBackupRequest request) throws IOException {
+    private static Progress progress(JsonObject job, ShardBackupRequest request) throws IOException {
+        boolean waits = job.optionalBoolean("waits_for_store").orElse(false);
         return switch (field(job, "state")) {
             case "completed" -> parseResult(job.optionalObject("result"), request);
-            case "failed" -> new Failed(job.optionalString("last_error").orElse("Its log has the reason."));
+            case "failed" ->
+                new Failed(
+                        job.optionalString("last_error").orElse("Its log has the reason."),
+                        job.optionalString("store_fault").map(StoreFault::of).orElse(StoreFault.NONE));
             case "canceled" -> CANCELED;
             default ->
                 job.optionalObject("progress")

@@ -4,7 +4,11 @@ import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
 import dev.outrigger.backup.internal.operation.create.MemberFailedException;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Diagnosis;
+import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.task.Task.StoreFault;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,5 +112,22 @@ public interface MemberClient {
     record Done(ShardBackupResult result) implements Progress {}
 
     /** The job has failed, or the member does not know it any more. */
-    record Failed(String reason) implements Progress {}
+    record Failed(String reason, StoreFault storeFault) implements Progress {
+
+        /** Creates a failure that has nothing to do with the store. */
+        public Failed(String reason) {
+            this(reason, StoreFault.NONE);
+        }
+
+        /** Returns the failure of the member's store as one of the coordinator; empty if the job has failed for another reason. */
+        Optional<StoreException> storeFailure(NodeAddress member) {
+            String text = Sentences.join("Member " + member.value() + " cannot use the store", reason);
+            return switch (storeFault) {
+                case NONE -> Optional.empty();
+                case UNAVAILABLE -> Optional.of(new StoreException(StoreException.Kind.WAIT, text));
+                case LOCAL -> Optional.of(StoreException.outsideStore(new Diagnosis(text, ""), "", null));
+                case REFUSED -> Optional.of(new StoreException(StoreException.Kind.REFUSED, text));
+            };
+        }
+    }
 }

@@ -2,9 +2,9 @@ package dev.outrigger.backup.internal.node.cluster;
 
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.node.cluster.MemberClient.Failed;
 import dev.outrigger.backup.internal.operation.create.MemberFailedException;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.log.Log;
@@ -371,7 +371,7 @@ final class ShardAssignments {
             }
         }
         return isTimedOut(assignment)
-                ? Optional.of(newEnded(assignment, Optional.empty(), assignment.whySilent))
+                ? Optional.of(newEnded(assignment, Optional.empty(), new Failed(assignment.whySilent)))
                 : Optional.empty();
     }
 
@@ -399,22 +399,22 @@ final class ShardAssignments {
 
     private static Optional<EndedAssignment> checkEnded(Assignment assignment, MemberClient.Progress progress) {
         if (progress instanceof MemberClient.Done done) {
-            return Optional.of(newEnded(assignment, Optional.of(done.result()), OTHER_FILES));
+            return Optional.of(newEnded(assignment, Optional.of(done.result()), new Failed(OTHER_FILES)));
         }
         if (progress instanceof MemberClient.Running running) {
             assignment.progress = running;
         }
-        return progress instanceof MemberClient.Failed failed
-                ? Optional.of(newEnded(assignment, Optional.empty(), failed.reason()))
+        return progress instanceof Failed failed
+                ? Optional.of(newEnded(assignment, Optional.empty(), failed))
                 : Optional.empty();
     }
 
-    private static EndedAssignment newEnded(Assignment assignment, Optional<ShardBackupResult> result, String reason) {
+    private static EndedAssignment newEnded(Assignment assignment, Optional<ShardBackupResult> result, Failed failure) {
         return new EndedAssignment(
                 assignment.request,
                 result,
-                describe(assignment.member, reason),
-                StoreErrorFormat.decodeFromMember(assignment.member.value(), reason),
+                describe(assignment.member, failure.reason()),
+                failure.storeFailure(assignment.member),
                 assignment.unassignedSince);
     }
 

@@ -1,7 +1,5 @@
 package dev.outrigger.backup.internal.node.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.job.JobServices;
@@ -14,7 +12,6 @@ import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,8 +79,7 @@ final class ShardBackupHandler {
         return renewLease(request).orElseGet(() -> {
             cancelEarlier(request);
             lastRenewals.put(request.id(), clock.instant());
-            return queue.enqueue(TaskRequest.of(ShardTask.typeOf(request), new String(request.encode(), UTF_8))
-                    .maxAttempts(1));
+            return queue.enqueue(ShardTask.typeOf(request).request(request).maxAttempts(1));
         });
     }
 
@@ -135,7 +131,7 @@ final class ShardBackupHandler {
     }
 
     static ShardBackupRequest requestOf(Task job) {
-        return ShardBackupRequest.decode(job.payload().getBytes(UTF_8));
+        return job.input(ShardBackupRequest.class).orElseThrow();
     }
 
     /** Tells whether a request is still valid. The first call for an unknown request starts its lease. */

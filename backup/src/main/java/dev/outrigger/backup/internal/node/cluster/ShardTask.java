@@ -1,16 +1,20 @@
 package dev.outrigger.backup.internal.node.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ReplicaDigest;
-import dev.outrigger.backup.internal.job.JobAttempt;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.TaskJobControl;
+import dev.outrigger.backup.internal.job.queue.JobErrors;
+import dev.outrigger.backup.internal.job.queue.JobSubject;
+import dev.outrigger.backup.internal.job.queue.JobSubject.Role;
+import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
-import dev.outrigger.backup.internal.node.http.JobTree;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
@@ -18,14 +22,13 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskResult;
+import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
@@ -40,10 +43,10 @@ import java.util.stream.Stream;
  */
 public final class ShardTask implements TaskHandler {
 
-    public static final String TYPE = JobTree.BACKUP_PART;
+    public static final JobType<ShardBackupRequest> JOB = type("backup-shards", "backup");
 
     /** Test restores have a task type of their own, so that no backup waits for them. */
-    public static final String TEST_RESTORE_TYPE = JobTree.TEST_RESTORE_PART;
+    public static final JobType<ShardBackupRequest> TEST_RESTORE_JOB = type("prove-shards", "test restore");
 
     private static final Log LOG = Log.of("outrigger.backup");
 
@@ -66,8 +69,25 @@ public final class ShardTask implements TaskHandler {
                 services.restore().target()::usableBytes, services.backup().ticker());
     }
 
-    static String typeOf(ShardBackupRequest request) {
-        return request.testRestore() ? TEST_RESTORE_TYPE : TYPE;
+    private static JobType<ShardBackupRequest> type(String name, String noun) {
+        return new JobType<>(
+                name,
+                noun,
+                JobType.Start.AT_ONCE,
+                ShardBackupRequest.class,
+                request -> new String(request.encode(), UTF_8),
+                payload -> ShardBackupRequest.decode(payload.getBytes(UTF_8)),
+                request -> new JobSubject(
+                        Role.PART,
+                        Optional.of(request.location()),
+                        Optional.of(request.backup()),
+                        Optional.of(request.table()),
+                        false,
+                        Optional.of(request.token())));
+    }
+
+    static JobType<ShardBackupRequest> typeOf(ShardBackupRequest request) {
+        return request.testRestore() ? TEST_RESTORE_JOB : JOB;
     }
 
     @Override
@@ -92,15 +112,13 @@ public final class ShardTask implements TaskHandler {
             throw TaskFailure.terminal(String.valueOf(e.getMessage()));
         } catch (StoreException | InterruptedIOException e) {
             requireRunning(control, request);
-            // A full location fails only this table, as on a single node.
+            // The coordinator reads the kind of the store's failure from the job, and adds its own first sentence.
             throw TaskFailure.terminal(
-                    e instanceof StoreException store && !(e instanceof StoreFullException)
-                            ? StoreErrorFormat.encodeForCoordinator(store)
-                            : RepositoryFactory.describe(e),
+                    e instanceof StoreException store ? Sentences.join(store.reason()) : RepositoryFactory.describe(e),
                     e);
         } catch (Exception e) {
             throw TaskFailure.terminal(
-                    JobAttempt.describe(e, "The work on table " + request.table() + " has failed"), e);
+                    JobErrors.describe(e, "The work on table " + request.table() + " has failed"), e);
         } finally {
             shardHandler.releaseLease(request);
         }
@@ -116,7 +134,7 @@ public final class ShardTask implements TaskHandler {
         // Does not retry, because this call holds a lock that routes and health checks need.
         services.replacement()
                 .beforeShards(repository.retrying(Retries.none(control)), request.table(), request.shards());
-        AlreadyWrittenShards earlier = AlreadyWrittenShards.of(services.queue().tasks(TYPE), request);
+        AlreadyWrittenShards earlier = AlreadyWrittenShards.of(services.queue().tasks(JOB), request);
         AssignedShardBackup backup = new AssignedShardBackup(
                 services.backup(), request, repository, control, earlier, shardHandler.lastLock());
         SnapshotSpaceLimit.Share share = space.newShare(() -> {});

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.BackupService;
+import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.SavedAttemptData;
 import dev.outrigger.backup.internal.job.result.BackupResult;
-import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Operation;
@@ -121,7 +121,7 @@ public final class BackupRoutes {
     private static byte[] failed(BackupId id, Task job) {
         String error =
                 job.state() == TaskState.CANCELED ? "canceled" : job.lastError().orElse("The job has failed.");
-        List<TableName> tables = BackupRequest.decode(job.payload()).tables();
+        List<TableName> tables = BackupTask.JOB.inputOf(job).tables();
         return BackupResult.failed(id, job.id(), tables, error).encode();
     }
 }

@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.job.queue.TaskCodec;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.Task;
+import dev.outrigger.task.Task.StoreFault;
 import java.util.Optional;
 
 /** Writes a task as JSON, without its payload and the saved state of its handler. Clients see it as a job. */
@@ -18,11 +19,11 @@ public final class JobJson {
     }
 
     static void write(JsonWriter json, TaskQueue queue, Task task) {
-        write(json, task, queue.isStalled(task), task.result().json());
+        write(json, task, queue.waitsForStore(task), task.result().json());
     }
 
     /** @param result the result to show, as JSON */
-    static void write(JsonWriter json, Task task, boolean isStalled, Optional<String> result) {
+    static void write(JsonWriter json, Task task, boolean waitsForStore, Optional<String> result) {
         json.field("id", task.id().value())
                 .field("type", task.type())
                 .field("state", task.state().label())
@@ -36,8 +37,11 @@ public final class JobJson {
                 .field("updated_at", task.updatedAt())
                 .field("finished_at", task.finishedAt().orElse(null))
                 .encodedField("result", result.orElse("null").getBytes(UTF_8));
-        if (isStalled) {
+        if (waitsForStore) {
             json.field("waits_for_store", true);
+        }
+        if (task.storeFault() != StoreFault.NONE) {
+            json.field("store_fault", task.storeFault().label());
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node.http;
 
+import dev.outrigger.backup.internal.job.queue.JobSubject;
 import dev.outrigger.backup.internal.job.queue.TaskConflictException;
 import dev.outrigger.backup.internal.job.queue.TaskQuery;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
@@ -103,8 +104,9 @@ public final class JobRoutes {
     private Response list(Request request) {
         Query query = request.query();
         int limit = query.number("limit", 1, MAX_LIMIT).orElse(DEFAULT_LIMIT);
-        Optional<JobTree.Role> role = query.first("role")
-                .map(word -> TypedValues.constant(word, JobTree.Role.values()).orElseThrow(BAD_ROLE::asException));
+        Optional<JobSubject.Role> role = query.first("role")
+                .map(word ->
+                        TypedValues.constant(word, JobSubject.Role.values()).orElseThrow(BAD_ROLE::asException));
         JobTree tree = new JobTree(queue);
         // Reads one job more than the limit to find out whether there is a next page.
         List<Task> found = queue

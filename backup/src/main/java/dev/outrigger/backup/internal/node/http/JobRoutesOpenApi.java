@@ -89,7 +89,14 @@ final class JobRoutesOpenApi {
             .optional(
                     "waits_for_store",
                     JsonSchema.bool(),
-                    "Present and true while a running job waits for a store that does not answer.")
+                    "Present and true while a running job waits for a store that does not answer, or holds up this"
+                            + " pending job for that reason.")
+            .optional(
+                    "store_fault",
+                    JsonSchema.enumOf("unavailable", "local", "refused"),
+                    "Present if last_error is a failure to use the store. It is unavailable if the store may come back,"
+                            + " local if something else may, such as the node's disk, and refused if waiting does not"
+                            + " help.")
             .optional("parent_id", JsonSchema.string(), "The job on this node of which this job is a part.")
             .optional("part_count", JsonSchema.integer(), "The number of jobs on this node that are parts of this job.")
             .optional(

@@ -5,7 +5,6 @@ import dev.outrigger.backup.internal.context.Finding;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.job.CleanupTask;
 import dev.outrigger.backup.internal.job.JobServices;
-import dev.outrigger.backup.internal.job.StoredBackupTaskPayload;
 import dev.outrigger.backup.internal.node.upkeep.LocationProblemScan.Result;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.store.Location;
@@ -79,11 +78,9 @@ final class MonitoredLocation {
     /** Tells whether a cleanup is running. A scan waits for it, since it has the same manifests in memory and triggers another scan. */
     private boolean isCollected() {
         return services.queue()
-                .tasks(CleanupTask.TYPE)
+                .tasks(CleanupTask.JOB)
                 .anyMatch(job -> job.state() == TaskState.RUNNING
-                        && StoredBackupTaskPayload.decode(job.payload())
-                                .location()
-                                .equals(location));
+                        && CleanupTask.JOB.inputOf(job).location().equals(location));
     }
 
     private Optional<Result> scan() {

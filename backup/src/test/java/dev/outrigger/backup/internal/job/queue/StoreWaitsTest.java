@@ -35,18 +35,18 @@ class StoreWaitsTest {
         Task task = manual.enqueue("fail", "");
 
         manual.tick();
-        assertThat(manual.queue().lastErrorIsOutage(task)).isTrue();
+        assertThat(manual.current(task).storeFault().isOutage()).isTrue();
         manual.tickAfter(Duration.ofMinutes(1));
-        assertThat(manual.queue().lastErrorIsOutage(task)).isFalse();
+        assertThat(manual.current(task).storeFault().isOutage()).isFalse();
     }
 
     @Test
-    void theRecordOfAnEarlierProcessIsDecoded() {
-        ManualTaskQueue manual = failingWith(TaskFailure.waiting(OUTAGE.describe(), OUTAGE));
+    void theKindOfFailureSurvivesARestart() {
+        ManualTaskQueue manual = failingWith(TaskFailure.waiting("Other words.", OUTAGE));
         Task task = manual.enqueue("fail", "");
         manual.tick();
 
-        assertThat(manual.reopen(builder -> builder).queue().lastErrorIsOutage(task))
+        assertThat(manual.reopen(builder -> builder).current(task).storeFault().isOutage())
                 .isTrue();
     }
 

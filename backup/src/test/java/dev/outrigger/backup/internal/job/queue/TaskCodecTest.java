@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.outrigger.task.Task;
+import dev.outrigger.task.Task.StoreFault;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskLease;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
@@ -22,15 +22,15 @@ class TaskCodecTest {
     private static final String RECORD = """
             {"format_version":1,"id":"a-1","version":2,"type":"backup","payload":"{\\"a\\":\\"ä\\"}","priority":-3,"max_attempts":5,\
             "not_before":null,"state":"running","attempts":1,"waits":0,"due":"2026-11-21T12:00:00.500Z","fence":1,\
-            "lease":{"owner":"me","until":"2026-11-21T12:00:30.500Z"},"cancel_requested":false,\
+            "cancel_requested":false,\
             "progress":{"phase":null,"done_bytes":0,"total_bytes":null,"done_shards":0,"total_shards":null,"remaining_seconds":null},\
-            "saved":null,"last_error":null,"created_at":"2026-11-21T12:00:00.500Z","updated_at":"2026-11-21T12:00:00.500Z",\
+            "saved":null,"last_error":null,"store_fault":"none","created_at":"2026-11-21T12:00:00.500Z","updated_at":"2026-11-21T12:00:00.500Z",\
             "finished_at":null,"result":null}""";
 
     private static Task running() {
         Task created = TaskTransitions.created(
                 new TaskId("a-1"), TaskRequest.of("backup", "{\"a\":\"ä\"}").priority(-3), TIME);
-        return TaskTransitions.claimed(created, new TaskLease("me", TIME.plusSeconds(30)), TIME);
+        return TaskTransitions.claimed(created, TIME);
     }
 
     @Test
@@ -46,13 +46,27 @@ class TaskCodecTest {
                 TaskProgress.ofPhase("copy").bytes(1, 2).shards(0, 7),
                 TIME);
         Task done = TaskTransitions.completed(
-                TaskTransitions.rescheduled(saved, "why", TIME, TIME),
+                TaskTransitions.rescheduled(saved, "why", StoreFault.LOCAL, TIME, TIME),
                 new TaskResult(Optional.of("{\"b\": [1.50]}")),
                 TIME);
         for (Task task : new Task[] {running(), saved, done}) {
             Task read = TaskCodec.decode(TaskCodec.encode(task));
             assertThat(read).usingRecursiveComparison().isEqualTo(task);
         }
+    }
+
+    @Test
+    void aRecordWithALeaseAndWithoutAStoreFaultIsRead() {
+        String released = RECORD.replace(
+                "\"store_fault\":\"none\"", "\"lease\":{\"owner\":\"me\",\"until\":\"2026-11-21T12:00:30.500Z\"}");
+
+        assertThat(TaskCodec.decode(released.getBytes(UTF_8)))
+                .usingRecursiveComparison()
+                .isEqualTo(running());
+        assertThat(TaskCodec.decode(
+                                released.replace("\"waits\":0", "\"waits\":3").getBytes(UTF_8))
+                        .storeFault())
+                .isEqualTo(StoreFault.UNAVAILABLE);
     }
 
     @Test
@@ -70,7 +84,7 @@ class TaskCodecTest {
             value = {
                 "\"format_version\":1|\"format_version\":2",
                 "\"id\":\"a-1\"|\"id\":\"../a\"",
-                "\"state\":\"running\"|\"state\":\"pending\"",
+                "\"state\":\"running\"|\"state\":\"failed\"",
                 "\"state\":\"running\"|\"state\":\"odd\"",
                 "\"attempts\":1|\"attempts\":-1",
                 "\"attempts\":1|\"attempts\":4294967297",

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskCanceledException;
-import dev.outrigger.task.TaskLeaseLostException;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
+import dev.outrigger.task.TaskStopException;
 import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.ManualClock;
 import java.nio.file.Path;
@@ -103,7 +102,8 @@ class TaskCrashTest {
         ManualTaskQueue next = first.reopen(builder -> builder.type("long", ANY, context -> {
             try {
                 context.throwIfStopping();
-            } catch (TaskCanceledException e) {
+            } catch (TaskStopException e) {
+                assertThat(e.isCanceled()).isTrue();
                 cleaned.add(context.task().payload());
                 throw e;
             }
@@ -116,7 +116,7 @@ class TaskCrashTest {
     }
 
     @Test
-    void aWorkerThatLostItsLeaseCannotChangeTheTask() {
+    void aRevokedWorkerCannotChangeTheTask() {
         CompletableFuture<ManualTaskQueue> self = new CompletableFuture<>();
         List<Throwable> thrown = new ArrayList<>();
         ManualTaskQueue stale = ManualTaskQueue.of(builder -> builder.type("long", ANY, context -> {
@@ -124,13 +124,13 @@ class TaskCrashTest {
             self.join().reopen(TaskCrashTest::working).tick();
             try {
                 context.save("mine");
-            } catch (TaskLeaseLostException e) {
+            } catch (TaskStopException e) {
                 thrown.add(e);
             }
             assertThatThrownBy(() -> context.progress(TaskProgress.ofPhase("copying")))
-                    .isInstanceOf(TaskLeaseLostException.class);
-            assertThatThrownBy(() -> context.log("line")).isInstanceOf(TaskLeaseLostException.class);
-            assertThatThrownBy(context::throwIfStopping).isInstanceOf(TaskLeaseLostException.class);
+                    .isInstanceOf(TaskStopException.class);
+            assertThatThrownBy(() -> context.log("line")).isInstanceOf(TaskStopException.class);
+            assertThatThrownBy(context::throwIfStopping).isInstanceOf(TaskStopException.class);
             return TaskResult.of(json -> json.field("by", "the stale one"));
         }));
         self.complete(stale);
@@ -199,14 +199,37 @@ class TaskCrashTest {
     @Test
     void aTaskThatCannotBeStoredWhileItRunsIsTriedAgainAfterTenSeconds() {
         FailingTaskStore store = new FailingTaskStore();
-        ManualTaskQueue manual = ManualTaskQueue.withStore(store, new ManualClock(), TaskCrashTest::crashing);
+        CompletableFuture<ManualTaskQueue> self = new CompletableFuture<>();
+        List<String> logged = new ArrayList<>();
+        ManualTaskQueue manual = ManualTaskQueue.withStore(
+                store,
+                new ManualClock(),
+                builder -> builder.type("long", ANY, context -> {
+                    context.progress(TaskProgress.ofPhase("copying"));
+                    store.failing = true;
+                    for (int second = 0; second < 20; second++) {
+                        self.join().tickAfter(Duration.ofSeconds(1));
+                    }
+                    logged.addAll(log.lines());
+                    store.failing = false;
+                    return TaskResult.none();
+                }));
+        self.complete(manual);
         manual.enqueue("long", "work");
         manual.tick();
-        store.failing = true;
-        for (int second = 0; second < 20; second++) {
-            manual.tickAfter(Duration.ofSeconds(1));
-        }
-        assertThat(log.lines()).hasSize(2).allMatch(line -> line.contains("could not be stored"));
+        assertThat(logged).hasSize(2).allMatch(line -> line.contains("could not be stored"));
+    }
+
+    @Test
+    void aRunningTaskWithoutProgressIsNotWritten() {
+        ManualTaskQueue manual = ManualTaskQueue.of(TaskCrashTest::crashing);
+        Task task = manual.enqueue("long", "work");
+        manual.tick();
+        long version = manual.current(task).version();
+
+        manual.tickAfter(Duration.ofMinutes(1));
+
+        assertThat(manual.current(task).version()).isEqualTo(version);
     }
 
     @Test

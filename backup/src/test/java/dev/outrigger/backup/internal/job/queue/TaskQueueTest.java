@@ -43,7 +43,6 @@ class TaskQueueTest {
         assertThat(done.attempts()).isEqualTo(1);
         assertThat(done.result().json()).hasValue("{\"bytes\":7}");
         assertThat(done.finishedAt()).hasValue(task.createdAt().plusSeconds(1));
-        assertThat(done.lease()).isEmpty();
         assertThat(manual.queue().stats().completed()).containsEntry("count", 1L);
     }
 

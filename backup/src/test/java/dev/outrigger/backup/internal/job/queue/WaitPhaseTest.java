@@ -14,9 +14,7 @@ class WaitPhaseTest {
         "JOB, waits for another job; table orders",
         "NONE, table orders"
     })
-    void theReleasedWordsAreWrittenAndDecoded(WaitPhase wait, String released) {
-        assertThat(wait.addTo(TaskProgress.ofPhase("table orders")).phase()).isEqualTo(released);
-        assertThat(WaitPhase.of(released)).isEqualTo(wait);
-        assertThat(WaitPhase.removeFrom(TaskProgress.ofPhase(released)).phase()).isEqualTo("table orders");
+    void theWaitBeginsThePhase(WaitPhase wait, String shown) {
+        assertThat(wait.addTo(TaskProgress.ofPhase("table orders")).phase()).isEqualTo(shown);
     }
 }

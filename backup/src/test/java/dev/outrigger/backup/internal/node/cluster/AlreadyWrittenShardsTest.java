@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.node.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.encryption.Recipients;
@@ -10,7 +9,6 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskProgress;
-import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
 import java.time.Instant;
@@ -41,17 +39,18 @@ class AlreadyWrittenShardsTest {
         Task earlier = new Task(
                 new TaskId("t1"),
                 1,
-                TaskRequest.of("backup-shards", new String(request.encode(), UTF_8)),
+                ShardTask.JOB.request(request),
+                Optional.of(request),
                 TaskState.FAILED,
                 1,
                 0,
                 Instant.EPOCH,
                 1,
-                Optional.empty(),
                 false,
                 TaskProgress.NONE,
                 Optional.of("{\"shards\":7}"),
                 Optional.of("interrupted"),
+                Task.StoreFault.NONE,
                 TaskResult.none(),
                 Instant.EPOCH,
                 Instant.EPOCH,

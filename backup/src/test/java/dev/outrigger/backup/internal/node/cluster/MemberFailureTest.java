@@ -3,9 +3,17 @@ package dev.outrigger.backup.internal.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.job.queue.ManualTaskQueue;
+import dev.outrigger.backup.internal.node.http.JobJson;
+import dev.outrigger.backup.store.Diagnosis;
+import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.store.StoreFullException;
 import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.Task;
+import dev.outrigger.task.Task.StoreFault;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskOptions;
 import java.io.IOException;
@@ -13,6 +21,8 @@ import java.net.ConnectException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the job of a coordinator says about the failure of a member. */
 class MemberFailureTest {
@@ -51,6 +61,50 @@ class MemberFailureTest {
                 .hasMessageContaining("the host name is unknown");
         assertThat(PeerException.unreachable(SIDECAR, new IOException("/secret/path")))
                 .hasMessage("Cannot reach its sidecar at https://n2.invalid:9000. " + PeerException.CHECK_ADDRESS);
+    }
+
+    private static MemberClient.Failed failedBy(Exception cause) {
+        ManualTaskQueue manual = ManualTaskQueue.of(builder -> builder.type("job", TaskOptions.defaults(), context -> {
+            throw TaskFailure.terminal("No. Ask.", cause);
+        }));
+        Task job = manual.enqueue("job", "");
+        manual.tick();
+        JsonObject json = JsonReader.object(JobJson.of(manual.queue(), manual.current(job)));
+        return new MemberClient.Failed(
+                json.string("last_error"),
+                StoreFault.of(json.optionalString("store_fault").orElse("")));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REFUSED", "WAIT"})
+    void theKindOfAStoresFailureReachesTheCoordinator(StoreException.Kind kind) {
+        StoreException decoded = failedBy(new StoreException(kind, "Other words."))
+                .storeFailure(new NodeAddress("n2"))
+                .orElseThrow();
+
+        assertThat(decoded.kind()).isEqualTo(kind);
+        assertThat(decoded.reason()).isEqualTo("Member n2 cannot use the store. No. Ask.");
+    }
+
+    @Test
+    void theDiskOfAMemberMakesAJobWaitWithoutBlamingTheStore() {
+        StoreException decoded = failedBy(StoreException.outsideStore(new Diagnosis("Other words.", ""), "", null))
+                .storeFailure(new NodeAddress("n2"))
+                .orElseThrow();
+
+        assertThat(decoded.describe()).isEqualTo("Member n2 cannot use the store. No. Ask.");
+        assertThat(decoded.isPermanent()).isFalse();
+    }
+
+    @Test
+    void anotherErrorOfAMemberIsNoFailureOfTheStore() {
+        NodeAddress member = new NodeAddress("n2");
+        IOException other = new IOException();
+
+        assertThat(failedBy(other).storeFailure(member)).isEmpty();
+        assertThat(failedBy(new StoreFullException("It is full", Location.parse("s3://bucket"), other))
+                        .storeFailure(member))
+                .isEmpty();
     }
 
     @Test

@@ -4,7 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestRequest;
+import dev.outrigger.backup.internal.job.BackupTask;
+import dev.outrigger.backup.internal.job.CleanupTask;
+import dev.outrigger.backup.internal.job.DroppedTableService;
 import dev.outrigger.backup.internal.job.queue.ManualTaskQueue;
+import dev.outrigger.backup.internal.node.cluster.ShardTask;
 import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.EventSink;
 import dev.outrigger.http.EventsResponse;
@@ -110,6 +114,7 @@ class JobRoutesTest {
     @Test
     void aThousandPartsAndTheRoutineDoNotHideTheMainJobs() {
         ManualTaskQueue busy = ManualTaskQueue.of(builder -> {
+            builder.declare(List.of(BackupTask.JOB, ShardTask.JOB, CleanupTask.JOB, DroppedTableService.JOB));
             for (String type : List.of("backup", "backup-shards", "gc", "compact")) {
                 builder.type(type, TaskOptions.defaults(), context -> TaskResult.none());
             }
@@ -117,14 +122,19 @@ class JobRoutesTest {
                 throw TaskFailure.terminal("refused");
             });
         });
-        Task failed = busy.enqueue("dropped-table", "");
+        Task failed = busy.enqueue("dropped-table", "{\"table\":\"kv\",\"location\":\"s3://bucket\"}");
         busy.tick();
-        Task backup = busy.enqueue("backup", "{\"backup_id\":\"b1~2\",\"location\":\"s3://b\",\"token\":\"t1\"}");
+        String request = """
+                {"backup_id":"b1~2","location":"s3://bucket","token":"t1","ordered_at":"2026-11-21T12:00:00Z","scheduled":false}""";
+        String part = """
+                {"order_id":"o","backup_id":"b1~2","location":"s3://bucket","token":"t1","run":"r",\
+                "created_at":"2026-11-21T12:00:00Z","table":"kv","shards":[0]}""";
+        Task backup = busy.enqueue("backup", request);
         for (int i = 0; i < 1_000; i++) {
-            busy.enqueue("backup-shards", "{\"token\":\"t1\",\"table\":\"kv\"}");
+            busy.enqueue("backup-shards", part);
         }
-        Task foreign = busy.enqueue("backup-shards", "{\"token\":\"t2\"}");
-        Task routine = busy.enqueue("gc", "{\"after_backup\":true}");
+        Task foreign = busy.enqueue("backup-shards", part.replace("t1", "t2"));
+        Task routine = busy.enqueue("gc", "{\"location\":\"s3://bucket\",\"after_backup\":true}");
         Task hosts = busy.enqueue("compact", "{\"backup_id\":\"private\"}");
         RouteTable routes = RouteTable.of("", JobRoutes.of(busy.queue(), "", () -> false));
 

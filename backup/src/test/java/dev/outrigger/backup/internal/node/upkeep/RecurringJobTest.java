@@ -11,9 +11,7 @@ import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskLease;
 import dev.outrigger.task.TaskProgress;
-import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
 import java.time.Duration;
@@ -47,17 +45,18 @@ class RecurringJobTest {
         return new Task(
                 new TaskId("00000000000" + day + "-0000-0000000000000000"),
                 1,
-                TaskRequest.of(TestRestoreTask.TYPE, request.encode()),
+                TestRestoreTask.JOB.request(request),
+                Optional.of(request),
                 state,
                 1,
                 0,
                 day(day),
                 1,
-                Optional.of(new TaskLease("worker", day(day))).filter(any -> state == TaskState.RUNNING),
                 false,
                 progress,
                 Optional.empty(),
                 Optional.of("no space"),
+                Task.StoreFault.NONE,
                 TaskResult.none(),
                 day(day),
                 day(day),

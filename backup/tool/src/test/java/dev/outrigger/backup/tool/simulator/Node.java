@@ -7,9 +7,7 @@ import dev.outrigger.backup.BackupsBuilder;
 import dev.outrigger.backup.RunningBackups;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
-import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
-import dev.outrigger.backup.store.StoreErrorFormat;
 import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
 import dev.outrigger.backup.tool.simulator.World.WaitMode;
 import dev.outrigger.json.JsonObject;
@@ -184,11 +182,8 @@ final class Node {
                 && jobs.stream()
                         .anyMatch(job -> job.state() == TaskState.PENDING
                                 ? job.due().isAfter(clock.instant())
-                                        && job.lastError()
-                                                .filter(StoreErrorFormat::describesWait)
-                                                .isPresent()
-                                : job.state() == TaskState.RUNNING
-                                        && WaitPhase.of(job.progress().phase()) == WaitPhase.STORE);
+                                        && job.storeFault().isOutage()
+                                : running.isStalled(job));
     }
 
     private static boolean isBackup(Task job) {

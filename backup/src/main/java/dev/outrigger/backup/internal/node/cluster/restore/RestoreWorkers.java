@@ -6,8 +6,8 @@ import dev.outrigger.backup.internal.context.JobStoppedException.Reason;
 import dev.outrigger.backup.internal.context.JobTransferLock;
 import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
-import dev.outrigger.backup.internal.job.JobAttempt;
 import dev.outrigger.backup.internal.job.TaskJobControl;
+import dev.outrigger.backup.internal.job.queue.JobErrors;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.log.Log;
@@ -259,7 +259,7 @@ final class RestoreWorkers {
     }
 
     private static String describe(Throwable failure) {
-        return JobAttempt.describe(failure, "A step of the restore has failed");
+        return JobErrors.describe(failure, "A step of the restore has failed");
     }
 
     private final class Work implements Runnable, JobControl {
