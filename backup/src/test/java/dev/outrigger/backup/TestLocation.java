@@ -19,7 +19,6 @@ import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
-import dev.outrigger.backup.internal.operation.catalog.CatalogCache;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
@@ -28,8 +27,8 @@ import dev.outrigger.backup.internal.operation.deletion.CleanupResult;
 import dev.outrigger.backup.internal.operation.deletion.LocationCleanup;
 import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
 import dev.outrigger.backup.internal.operation.verify.BackupReader;
+import dev.outrigger.backup.internal.repository.BackupCache;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.KnownTombstones;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
@@ -69,7 +68,7 @@ public final class TestLocation {
     public final TestTables tables;
     private final ManifestSigner signer;
     private final EncryptionKeys encryption;
-    private final KnownTombstones tombstones = new KnownTombstones(Duration.ZERO);
+    private final BackupCache tombstones = new BackupCache(Duration.ZERO);
     private int backups;
 
     /** Makes later backups incremental, if it is set. */
@@ -234,7 +233,7 @@ public final class TestLocation {
     }
 
     public BackupCatalog catalog() {
-        return new BackupCatalog(context(), Optional.empty(), repository(store), new CatalogCache());
+        return new BackupCatalog(context(), Optional.empty(), repository(store));
     }
 
     public List<String> listedIds() throws Exception {

@@ -20,7 +20,6 @@ import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationResult;
-import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.DroppedTables;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.spi.TableName;
@@ -82,7 +81,9 @@ final class SimulatedActions {
     private void list(SimulatedNode node) throws IOException {
         requireListed(
                 new BackupCatalog(
-                        node.newProcess(), Optional.of(node.writer.rule()), node.keys.repository(place), node.cache),
+                        node.newProcess(),
+                        Optional.of(node.writer.rule()),
+                        node.keys.repository(place).knowing(node.cache)),
                 node.keys);
         List<Manifest> own = checks.backupsOf(node.writer.name());
         if (choices.oneIn(simulation.keys().areUsed() ? 10 : 50) && !own.isEmpty()) {
@@ -307,8 +308,7 @@ final class SimulatedActions {
                 simulation.forgottenSettings().map(operator -> operator.start(node.writer));
         Deleter deleter = start.map(chosen -> chosen.deleter).orElseGet(() -> Deleter.rule(node.writer, checks));
         simulation.start(node, "collect garbage", deleter, repository -> {
-            BackupExpiration expiration =
-                    new BackupExpiration(context, repository, logging(), new BackupSummaryCache());
+            BackupExpiration expiration = new BackupExpiration(context, repository, logging());
             if (start.isEmpty()) {
                 expiration.run(Optional.of(node.writer.rule()));
             } else {
@@ -357,7 +357,7 @@ final class SimulatedActions {
     private static void collect(
             SimulatedNode node, BackupContext context, BackupRepository repository, Optional<BackupId> unfinished)
             throws IOException {
-        new LocationCleanup(context, repository.knowing(node.tombstones), node::stateOf, JobControl.NONE)
+        new LocationCleanup(context, repository.knowing(node.cache), node::stateOf, JobControl.NONE)
                 .run(unfinished, List.of(), SweepReadPolicy.ALWAYS);
     }
 
@@ -449,7 +449,7 @@ final class SimulatedActions {
                         node,
                         "delete backups of " + writer,
                         Deleter.operator(checks.knowledge()),
-                        repository -> new BackupExpiration(context, repository, logging(), new BackupSummaryCache())
+                        repository -> new BackupExpiration(context, repository, logging())
                                 .run(new BackupSelection(writer, Optional.empty(), Optional.empty(), false))));
     }
 }

@@ -11,9 +11,8 @@ import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.node.cluster.LastReadLock;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupRequest;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
-import dev.outrigger.backup.internal.operation.catalog.CatalogCache;
 import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
-import dev.outrigger.backup.internal.repository.KnownTombstones;
+import dev.outrigger.backup.internal.repository.BackupCache;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.Throttle;
 import java.nio.file.Path;
@@ -32,8 +31,8 @@ final class SimulatedNode {
     final String id;
     final SimulatedWriter writer;
     final SimulatedClock clock;
-    final CatalogCache cache = new CatalogCache();
-    final KnownTombstones tombstones = new KnownTombstones(Duration.ZERO);
+
+    final BackupCache cache = new BackupCache(Duration.ZERO);
     private final Simulation simulation;
     private final RandomGenerator names;
     private final Map<String, LockOwnerState> jobs = new HashMap<>();

@@ -80,9 +80,9 @@ public final class CleanupTask extends StoredBackupTask {
                 .filter(last -> request instanceof StoredBackupTaskPayload.AfterBackup
                         && services.nanoTime().getAsLong() - last < INTERVAL.toNanos());
         if (recent.isEmpty()) {
-            summary.ownBackups().forget();
+            services.repositories().cache().forget(request.location(), context.writer());
         }
-        BackupExpiration expiration = new BackupExpiration(context, repository, control, summary.ownBackups());
+        BackupExpiration expiration = new BackupExpiration(context, repository, control);
         List<BackupId> expired = selection.isPresent() ? expiration.run(selection.get()) : expire(expiration);
         if (expiration.foundForeign() && !request.dryRun()) {
             services.replacement().foundForeign(repository);

@@ -50,13 +50,8 @@ record ShrunkTableWarning(JobServices services, Location location) {
     private List<Fall> falls(BackupRepository repository, BackupPolicy policy, BackupId id) throws IOException {
         BackupContext context = services.backup();
         try {
-            WriterBackups reader = new WriterBackups(
-                    context,
-                    repository,
-                    context.writer(),
-                    services.metrics().at(location).ownBackups());
-            List<WriterBackup> backups = reader.read();
-            reader.remember();
+            List<WriterBackup> backups =
+                    WriterBackups.cached(context, repository).read();
             return KeepRecord.read(repository, context.writer(), policy).shrunkTables().falls(backups).stream()
                     .filter(fall -> fall.small().equals(id))
                     .toList();

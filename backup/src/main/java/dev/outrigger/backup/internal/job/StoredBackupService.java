@@ -15,7 +15,6 @@ import dev.outrigger.backup.internal.job.StoredBackupTaskPayload.Unfinished;
 import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
-import dev.outrigger.backup.internal.operation.catalog.CatalogCache;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.operation.deletion.BackupSelection;
 import dev.outrigger.backup.internal.operation.deletion.LocationCleanup;
@@ -58,7 +57,6 @@ public final class StoredBackupService {
     private final JobServices services;
     private final RestoreService restores;
     private final TestRestoreSpaceCheck testRestoreSpace;
-    private final CatalogCache cache = new CatalogCache();
 
     /** @param testedHere tells which shards this node tests */
     public StoredBackupService(JobServices services, RestoreService restores, RestorePlanner.LocalShards testedHere) {
@@ -83,7 +81,7 @@ public final class StoredBackupService {
 
     private BackupCatalog catalog(BackupRepository repository) throws IOException {
         Optional<RetentionRule> rule = services.policies().recordedRetention(repository, services.backup());
-        return new BackupCatalog(services.backup(), rule, repository, cache);
+        return new BackupCatalog(services.backup(), rule, repository);
     }
 
     /**
@@ -219,11 +217,7 @@ public final class StoredBackupService {
         }
         Optional<String> reason;
         try {
-            reason = RetentionFindings.read(
-                            services.backup(),
-                            repository,
-                            policy.get(),
-                            services.metrics().at(location).ownBackups())
+            reason = RetentionFindings.read(services.backup(), repository, policy.get())
                     .keptForShrunkTable(id);
         } catch (BadManifestException | UnreadableKeepRecordException e) {
             return; // No rule deletes now, and the operator may be removing the unreadable backup.

@@ -48,7 +48,7 @@ public final class BackupRepository implements AutoCloseable {
     private final DataFiles files;
     private final PendingDamageMarks unwrittenMarks;
     private final RecentChangeRecords writtenChanges;
-    private final KnownTombstones tombstones;
+    private final BackupCache cache;
 
     /** @param store at the location; closed with the repository */
     public BackupRepository(Location location, ObjectStore store, ManifestSigner signer, EncryptionKeys encryption) {
@@ -59,7 +59,7 @@ public final class BackupRepository implements AutoCloseable {
                 encryption,
                 new PendingDamageMarks(),
                 new RecentChangeRecords(),
-                new KnownTombstones(Duration.ZERO));
+                new BackupCache(Duration.ZERO));
     }
 
     BackupRepository(
@@ -69,8 +69,8 @@ public final class BackupRepository implements AutoCloseable {
             EncryptionKeys encryption,
             PendingDamageMarks unwrittenMarks,
             RecentChangeRecords writtenChanges,
-            KnownTombstones tombstones) {
-        this.tombstones = tombstones;
+            BackupCache cache) {
+        this.cache = cache;
         this.writtenChanges = writtenChanges;
         this.unwrittenMarks = unwrittenMarks;
         this.location = location;
@@ -118,11 +118,11 @@ public final class BackupRepository implements AutoCloseable {
 
     /** Returns a view of this repository in which writes and removals have no effect. */
     public BackupRepository dryRun() {
-        return new BackupRepository(location, new DryRunStore(store), signer, encryption).knowing(tombstones);
+        return new BackupRepository(location, new DryRunStore(store), signer, encryption).knowing(cache);
     }
 
-    /** Returns a view of this repository that uses a cache of tombstones. All users of the cache must have the same keys. */
-    public BackupRepository knowing(KnownTombstones known) {
+    /** Returns a view of this repository that uses another cache. */
+    public BackupRepository knowing(BackupCache known) {
         return new BackupRepository(location, store, signer, encryption, unwrittenMarks, writtenChanges, known);
     }
 
@@ -135,13 +135,13 @@ public final class BackupRepository implements AutoCloseable {
                 encryption,
                 unwrittenMarks,
                 writtenChanges,
-                tombstones);
+                cache);
     }
 
     /** Returns a view of this repository with the same keys, whose requests pass through another store. */
     BackupRepository through(UnaryOperator<ObjectStore> view) {
         return new BackupRepository(
-                location, view.apply(store), signer, files.sameKeys(), unwrittenMarks, writtenChanges, tombstones);
+                location, view.apply(store), signer, files.sameKeys(), unwrittenMarks, writtenChanges, cache);
     }
 
     /** Notes that the job has read a manifest before it opened this repository. After an outage, that file tells whether the disk is mounted. */
@@ -159,8 +159,12 @@ public final class BackupRepository implements AutoCloseable {
         return new StoredManifests(store, signer);
     }
 
+    public BackupSummaries summaries() {
+        return new BackupSummaries(this, cache);
+    }
+
     public ManifestBatchReader listedManifests() {
-        return new ManifestBatchReader(location, store, signer, tombstones);
+        return new ManifestBatchReader(location, store, signer, cache);
     }
 
     /** Returns a reader that accepts only manifests which this node could have signed, because the node signs whatever it copies from them. */
@@ -303,13 +307,16 @@ public final class BackupRepository implements AutoCloseable {
      * written later, nor a copy. Sends one request if the manifest has a date.
      */
     public Optional<Instant> lockedUntil(Manifest backup) throws IOException {
-        Optional<Instant> files = backup.lockedUntil();
-        if (files.isEmpty() || !backup.location().equals(location.toString())) {
-            return Optional.empty();
-        }
-        return store.protection(new BackupNames(backup.id()).manifest())
-                .flatMap(Protection::lockedUntil)
-                .map(own -> own.isBefore(files.get()) ? own : files.get());
+        Optional<Instant> files = filesLockedUntil(backup);
+        return files.isEmpty() ? files : lockedUntil(backup.id(), files.get());
+    }
+
+    Optional<Instant> filesLockedUntil(Manifest backup) {
+        return backup.lockedUntil().filter(any -> backup.location().equals(location.toString()));
+    }
+
+    Optional<Instant> lockedUntil(BackupId backup, Instant files) throws IOException {
+        return lockedUntil(new RepositoryFileName.ManifestName(backup)).map(own -> own.isBefore(files) ? own : files);
     }
 
     /** Tells until when the store protects a file, if it exists and is locked. */

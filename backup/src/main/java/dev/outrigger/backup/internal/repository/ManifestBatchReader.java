@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.repository.BackupCache.Mark;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
@@ -24,7 +25,7 @@ import java.util.function.Function;
 
 /**
  * Reads many manifests at once. A listing comes first: its lengths tell how many fit into memory, and its versions tell which are
- * {@linkplain KnownTombstones known tombstones}. Of those, a reader gets only id and status. Safe for use by many threads.
+ * {@linkplain BackupCache known} tombstones. Of those, a reader gets only id and status. Safe for use by many threads.
  */
 public final class ManifestBatchReader {
 
@@ -41,14 +42,14 @@ public final class ManifestBatchReader {
     private final ObjectStore store;
     private final ManifestSigner signer;
     private final StoredManifests manifests;
-    private final KnownTombstones tombstones;
+    private final BackupCache cache;
 
-    ManifestBatchReader(Location location, ObjectStore store, ManifestSigner signer, KnownTombstones tombstones) {
+    ManifestBatchReader(Location location, ObjectStore store, ManifestSigner signer, BackupCache cache) {
         this.location = location;
         this.store = store;
         this.signer = signer;
         this.manifests = new StoredManifests(store, signer);
-        this.tombstones = tombstones;
+        this.cache = cache;
     }
 
     /** A manifest as a listing has it. If the listing lacks it, it may exist all the same. */
@@ -85,11 +86,24 @@ public final class ManifestBatchReader {
 
     /** Tells whether an entry is known to be a final tombstone that needs no new signature. Sends no request. */
     public boolean isKnownTombstone(Entry entry) {
-        return entry.object().map(this::version).flatMap(tombstones::find).isPresent();
+        return entry.object().flatMap(this::knownTombstone).isPresent();
     }
 
-    private ObjectVersionMap.Key version(StoredObject object) {
-        return ObjectVersionMap.Key.of(location.toString(), object);
+    private Optional<ManifestStatus> knownTombstone(StoredObject listed) {
+        return switch (cache.mark(version(listed, ""))) {
+            case DELETED -> Optional.of(ManifestStatus.DELETED);
+            case ABORTED -> Optional.of(ManifestStatus.ABORTED);
+            case UNKNOWN, CORRUPT, PASSING_TOMBSTONE -> Optional.empty();
+        };
+    }
+
+    /**
+     * Returns the key of a listed object in the cache.
+     *
+     * @param condition whatever else must stay the same
+     */
+    ObjectVersionMap.Key version(StoredObject listed, String condition) {
+        return ObjectVersionMap.Key.of(location + "\n" + signer.acceptance() + "\n" + condition, listed);
     }
 
     /** Runs work that reads one manifest and does not keep it, for each item. Returns the answers in the order of the items. */
@@ -151,45 +165,56 @@ public final class ManifestBatchReader {
 
     /** Reads one manifest as {@link StoredManifests#readOrMalformed} does. */
     public Optional<Manifest> readOrMalformed(Entry entry) throws IOException, BadManifestException {
-        try {
-            return read(entry);
-        } catch (StoreException e) {
-            throw manifests.notReturned(entry.id(), e);
-        }
+        return read(entry, true).map(Read::manifest);
     }
 
     /** Reads one manifest as {@link StoredManifests#read} does. */
     public Optional<Manifest> read(Entry entry) throws IOException, BadManifestException {
-        if (entry.object().isEmpty()) {
-            return manifests.read(entry.id());
-        }
-        StoredObject listed = entry.object().get();
-        ObjectVersionMap.Key version = version(listed);
-        Runnable done = listed.bytes() <= TOMBSTONE_BYTES ? tombstones.awaitTurn(version) : () -> {};
+        return read(entry, false).map(Read::manifest);
+    }
+
+    /** @param isAsListed false if the listing has shown no version, or one with another length. Somebody can put that one back */
+    record Read(Manifest manifest, boolean isAsListed) {}
+
+    /** @param blamesManifest whether a manifest that the store does not return counts as malformed */
+    Optional<Read> read(Entry entry, boolean blamesManifest) throws IOException, BadManifestException {
         try {
-            Optional<ManifestStatus> known = tombstones.find(version);
-            return known.isPresent()
-                    ? Optional.of(Manifest.tombstone(
-                            entry.id(), Instant.EPOCH, new HostProduct("unknown", ""), "unknown", known.get()))
-                    : readAndRemember(entry.id(), listed);
+            return entry.object().isPresent()
+                    ? readListed(entry.id(), entry.object().get())
+                    : manifests.read(entry.id()).map(manifest -> new Read(manifest, false));
+        } catch (StoreException e) {
+            if (blamesManifest) {
+                throw manifests.notReturned(entry.id(), e);
+            }
+            throw e;
+        }
+    }
+
+    private Optional<Read> readListed(BackupId id, StoredObject listed) throws IOException, BadManifestException {
+        Runnable done = listed.bytes() <= TOMBSTONE_BYTES ? cache.awaitTurn(version(listed, "")) : () -> {};
+        try {
+            Optional<Manifest> known = knownTombstone(listed)
+                    .map(status ->
+                            Manifest.tombstone(id, Instant.EPOCH, new HostProduct("unknown", ""), "unknown", status));
+            return known.isPresent() ? Optional.of(new Read(known.get(), true)) : readAndRemember(id, listed);
         } finally {
             done.run();
         }
     }
 
-    private Optional<Manifest> readAndRemember(BackupId id, StoredObject listed)
-            throws IOException, BadManifestException {
+    private Optional<Read> readAndRemember(BackupId id, StoredObject listed) throws IOException, BadManifestException {
         manifests.expectLength(id, listed.bytes());
         Optional<byte[]> document = manifests.document(id);
         if (document.isEmpty()) {
             return Optional.empty();
         }
         Manifest manifest = manifests.decode(document.get(), id);
-        // If the length differs, the listed version is not this tombstone, but a manifest that somebody can put back.
-        if (manifest.status().isFinal() && document.get().length == listed.bytes() && isSigned(document.get(), id)) {
-            tombstones.add(version(listed), manifest.status());
+        boolean isAsListed = document.get().length == listed.bytes();
+        if (manifest.status().isFinal() && isAsListed && isSigned(document.get(), id)) {
+            cache.putMark(
+                    version(listed, ""), manifest.status() == ManifestStatus.ABORTED ? Mark.ABORTED : Mark.DELETED);
         }
-        return Optional.of(manifest);
+        return Optional.of(new Read(manifest, isAsListed));
     }
 
     private boolean isSigned(byte[] document, BackupId id) {

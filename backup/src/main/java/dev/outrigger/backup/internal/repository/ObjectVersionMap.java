@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import java.util.OptionalLong;
 
 /**
- * Remembers a number for each version of a stored object, in at most 4 MiB. When it is full,
+ * The table of the {@link BackupCache}, which has a number for each version of a stored object, in at most 4 MiB. When it is full,
  * it starts again empty, since it cannot tell which versions still exist. Safe for use by many threads.
  */
 public final class ObjectVersionMap {
@@ -29,7 +29,7 @@ public final class ObjectVersionMap {
          *
          * @param scope the location, and whatever else must stay the same
          */
-        public static Key of(String scope, StoredObject object) {
+        static Key of(String scope, StoredObject object) {
             // The name counts too: on S3, objects with the same content have the same version.
             String text = scope + '\n' + object.name() + '\n' + object.version();
             return new Key(HexFormat.fromHexDigitsToLong(
@@ -39,12 +39,12 @@ public final class ObjectVersionMap {
     }
 
     /** Returns the number for a version, if it is remembered. */
-    public synchronized OptionalLong get(Key key) {
+    synchronized OptionalLong get(Key key) {
         int slot = slotOf(key.hash());
         return keys[slot] == FREE ? OptionalLong.empty() : OptionalLong.of(values[slot]);
     }
 
-    public synchronized void put(Key key, long value) {
+    synchronized void put(Key key, long value) {
         if (get(key).isEmpty()) {
             makeSpace();
             size++;

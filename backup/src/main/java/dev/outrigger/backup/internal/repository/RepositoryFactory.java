@@ -44,7 +44,7 @@ public final class RepositoryFactory implements BackupRepository.Opener {
     private final int maxParallelRequests;
     private final PendingDamageMarks unwrittenMarks = new PendingDamageMarks();
     private final RecentChangeRecords writtenChanges = new RecentChangeRecords();
-    private final KnownTombstones tombstones = new KnownTombstones(Duration.ofSeconds(1));
+    private final BackupCache cache = new BackupCache(Duration.ofSeconds(1));
     private final Map<Location, Long> ownWrites = new ConcurrentHashMap<>();
 
     private final Map<Location, StoreCapabilities> knownCapabilities = new ConcurrentHashMap<>();
@@ -130,7 +130,7 @@ public final class RepositoryFactory implements BackupRepository.Opener {
                     encryption,
                     unwrittenMarks,
                     writtenChanges,
-                    tombstones);
+                    cache);
             whenOpened.accept(repository);
             return repository;
         } catch (LocationNotAllowedException e) {
@@ -165,6 +165,10 @@ public final class RepositoryFactory implements BackupRepository.Opener {
                     }
                 },
                 () -> {});
+    }
+
+    public BackupCache cache() {
+        return cache;
     }
 
     public TimedStoreCalls checks() {

@@ -25,7 +25,7 @@ class ManifestBatchReaderTest {
 
     private static final BackupId ID = new BackupId("b1");
 
-    private final KnownTombstones known = new KnownTombstones(Duration.ofMillis(10));
+    private final BackupCache known = new BackupCache(Duration.ofMillis(10));
     private TestLocation location;
     private ManifestBatchReader manifests;
 
@@ -62,8 +62,7 @@ class ManifestBatchReaderTest {
     @Test
     void aReadThatHangsDoesNotStopAnother() throws Exception {
         delete();
-        known.awaitTurn(
-                ObjectVersionMap.Key.of(TestLocation.LOCATION, list().object().orElseThrow()));
+        known.awaitTurn(manifests.version(list().object().orElseThrow(), ""));
 
         assertThat(manifests.read(list()).map(Manifest::status)).contains(ManifestStatus.DELETED);
     }

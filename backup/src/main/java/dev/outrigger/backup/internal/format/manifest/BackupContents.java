@@ -57,14 +57,6 @@ public record BackupContents(
         return new BackupContents(id, time, origin, product, names, isPartial, recipients, fileBytes, increment);
     }
 
-    /** Returns a copy that shares its product and recipients with another backup if they are equal, which saves memory. */
-    public BackupContents sharingWith(BackupContents other) {
-        return product.equals(other.product) && recipients.equals(other.recipients)
-                ? new BackupContents(
-                        id, time, origin, other.product, tables, isPartial, other.recipients, fileBytes, increment)
-                : this;
-    }
-
     /** Returns the position among the backups of the writer, or 0 for a backup of the first release. */
     public long sequence() {
         return origin.map(BackupOrigin::sequence).orElse(0L);

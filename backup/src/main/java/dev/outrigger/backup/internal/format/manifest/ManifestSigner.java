@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException.Kind;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 
@@ -31,6 +33,7 @@ public class ManifestSigner {
     private final Optional<SigningKey> key;
     private final List<SigningKey> alsoAccepted;
     private final boolean unsignedAccepted;
+    private final String acceptance;
 
     ManifestSigner(Optional<SigningKey> key, boolean unsignedAccepted) {
         this(key, List.of(), unsignedAccepted);
@@ -40,6 +43,14 @@ public class ManifestSigner {
         this.key = key;
         this.alsoAccepted = List.copyOf(alsoAccepted);
         this.unsignedAccepted = unsignedAccepted;
+        this.acceptance = Stream.concat(key.stream(), alsoAccepted.stream())
+                .map(accepted -> HexFormat.of().formatHex(accepted.derive("acceptance")))
+                .collect(Collectors.joining(",", unsignedAccepted + ":", ""));
+    }
+
+    /** Returns a text that is equal for two signers only if they have the same keys, and so accept the same manifests. It reveals no key. */
+    public String acceptance() {
+        return acceptance;
     }
 
     /** Signs with a key, and accepts only manifests that are signed with this key. */

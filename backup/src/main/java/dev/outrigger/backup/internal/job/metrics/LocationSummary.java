@@ -5,7 +5,6 @@ import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.CompletedTestRestore;
 import dev.outrigger.backup.internal.repository.VerificationResult;
-import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals.Group;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals.Total;
@@ -38,7 +37,6 @@ public final class LocationSummary {
     private volatile Duration longestRestore = Duration.ZERO;
     private volatile long orphans;
     private final AtomicLong changes = new AtomicLong();
-    private final BackupSummaryCache ownBackups = new BackupSummaryCache();
 
     record FileCounts(long missing, long corrupt) {
 
@@ -53,10 +51,6 @@ public final class LocationSummary {
 
     /** @param isRestore whether the data was also written, as in a restore */
     private record ReadRate(long bytes, Duration duration, boolean isRestore) {}
-
-    public BackupSummaryCache ownBackups() {
-        return ownBackups;
-    }
 
     /** Replaces what is known about the damage of one backup. */
     public synchronized void recordVerified(VerificationResult result) {

@@ -4,7 +4,6 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.operation.catalog.RetentionPreview;
 import dev.outrigger.backup.internal.operation.catalog.RetentionPreview.Entry;
-import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.KeepSetting;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -129,12 +128,9 @@ public final class RetentionRoute {
         Location location = request.query().has("location") ? CatalogRoutes.location(request) : defaults.onlyLocation();
         BackupPolicy policy = policy(location, values);
         request.notes().operation("preview retention").backend(location.toString());
-        // A location without a policy must not appear in the metrics just because somebody has asked about it.
-        BackupSummaryCache remembered = services.policies().at(location).isPresent()
-                ? services.metrics().at(location).ownBackups()
-                : new BackupSummaryCache();
+
         RetentionPreview preview = services.repositories()
-                .ask(location, repository -> RetentionPreview.of(services.backup(), repository, policy, remembered));
+                .ask(location, repository -> RetentionPreview.of(services.backup(), repository, policy));
         return Response.json(200, encode(preview, policy, KeepSetting.among(values.keySet())));
     }
 

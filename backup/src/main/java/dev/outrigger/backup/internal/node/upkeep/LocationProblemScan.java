@@ -9,7 +9,6 @@ import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
-import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.Retention;
 import dev.outrigger.backup.internal.repository.retention.RetentionFindings;
 import dev.outrigger.backup.internal.repository.retention.RetentionText;
@@ -150,9 +149,9 @@ final class LocationProblemScan {
 
     /** Reads the backups, and notes what their safeguards have found. */
     private List<WriterBackup> readBackups(BackupPolicy policy) throws IOException, BadManifestException {
-        BackupSummaryCache remembered = services.metrics().at(location).ownBackups();
+
         try {
-            RetentionFindings read = RetentionFindings.read(context, repository, policy, remembered);
+            RetentionFindings read = RetentionFindings.read(context, repository, policy);
             for (RetentionFindings.Entry entry : read.entries()) {
                 findings.add(entry.finding());
                 if (entry.keepsBackup()) {
@@ -164,7 +163,7 @@ final class LocationProblemScan {
             found.add(new UpkeepProblem(
                     Sentences.join("Retention deletes nothing at " + location, String.valueOf(e.getMessage())),
                     UnreadableKeepRecordException.REMEDY));
-            return new WriterBackups(context, repository, context.writer(), remembered).read();
+            return WriterBackups.cached(context, repository).read();
         }
     }
 

@@ -70,7 +70,7 @@ final class MonitoredLocation {
     private synchronized void forgetOldManifests() {
         long now = services.nanoTime().getAsLong();
         if (problems().isEmpty() || now - readAllAt >= INTERVAL.toNanos()) {
-            services.metrics().at(location).ownBackups().forget();
+            services.repositories().cache().forget(location, services.backup().writer());
             readAllAt = now;
         }
     }

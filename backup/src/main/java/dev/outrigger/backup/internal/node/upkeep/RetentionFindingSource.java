@@ -57,12 +57,7 @@ record RetentionFindingSource(
             BackupRepository repository, BackupPolicy policy, Acknowledgement request, boolean dryRun)
             throws IOException, RejectedRequestException {
         try {
-            return RetentionFindings.read(
-                            services.backup(),
-                            repository,
-                            policy,
-                            services.metrics().at(repository.location()).ownBackups())
-                    .accept(request, dryRun);
+            return RetentionFindings.read(services.backup(), repository, policy).accept(request, dryRun);
         } catch (BadManifestException e) {
             throw RejectedRequestException.unusable(e);
         } catch (UnreadableKeepRecordException e) {

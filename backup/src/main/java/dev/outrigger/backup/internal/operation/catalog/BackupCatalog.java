@@ -10,9 +10,7 @@ import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.MarkerName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
-import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,20 +31,12 @@ public final class BackupCatalog {
     private final BackupContext context;
     private final Optional<RetentionRule> rule;
     private final BackupRepository repository;
-    private final CatalogCache cache;
 
-    /**
-     * @param context the same for all users of the cache
-     * @param rule for the retention of backups at the location, if it has one
-     * @param cache of manifests, shared by all locations
-     */
-    public BackupCatalog(
-            BackupContext context, Optional<RetentionRule> rule, BackupRepository repository, CatalogCache cache) {
+    /** @param rule for the retention of backups at the location, if it has one */
+    public BackupCatalog(BackupContext context, Optional<RetentionRule> rule, BackupRepository repository) {
         this.context = context;
         this.rule = rule;
         this.repository = repository;
-
-        this.cache = cache;
     }
 
     /**
@@ -71,14 +61,10 @@ public final class BackupCatalog {
         }
         RetentionExplainer retention = RetentionExplainer.read(context, rule, repository);
         CatalogScan scan = new CatalogScan(
-                repository,
-                cache,
-                retention,
-                position -> after.isEmpty() || position.compareTo(after.get()) > 0,
-                limit);
+                repository, retention, position -> after.isEmpty() || position.compareTo(after.get()) > 0, limit);
         repository.forEach(scan);
         CatalogScan.Page page = scan.finish();
-        List<BackupEntry> entries = entries(page.backups(), retention.describe(page.backups()));
+        List<BackupEntry> entries = entries(repository, page.backups(), retention.describe(page.backups()));
         return new BackupPage(
                 entries,
                 restores(page.backups()),
@@ -98,8 +84,8 @@ public final class BackupCatalog {
      */
     public Optional<String> retention(BackupId id) throws IOException {
         RetentionExplainer retention = RetentionExplainer.read(context, rule, repository);
-        CatalogScan scan = new CatalogScan(
-                repository, cache, retention, position -> position.id().equals(id), 1);
+        CatalogScan scan =
+                new CatalogScan(repository, retention, position -> position.id().equals(id), 1);
         repository.forEach(
                 Stream.concat(Stream.of(id), retention.ids().stream())
                         .map(BackupNames::recordPrefix)
@@ -116,13 +102,12 @@ public final class BackupCatalog {
      */
     public static List<BackupEntry> listAll(BackupRepository repository, BackupRepository.Visitor alsoVisitor)
             throws IOException {
-        CatalogScan scan = new CatalogScan(
-                repository, new CatalogCache(), CatalogScan.Observer.NONE, position -> true, Integer.MAX_VALUE);
+        CatalogScan scan = new CatalogScan(repository, CatalogScan.Observer.NONE, position -> true, Integer.MAX_VALUE);
         repository.forEach((file, object) -> {
             scan.visit(file, object);
             alsoVisitor.visit(file, object);
         });
-        return entries(scan.finish().backups(), Map.of());
+        return entries(repository, scan.finish().backups(), Map.of());
     }
 
     /** Returns the entry that {@link #listAll} would return for one backup. */
@@ -131,20 +116,18 @@ public final class BackupCatalog {
                 .with(repository.verifications().of(backup.id()));
     }
 
-    private static List<BackupEntry> entries(List<CatalogScan.Found> page, Map<BackupId, String> retention) {
-        Map<String, List<TableName>> tables = new HashMap<>();
+    private static List<BackupEntry> entries(
+            BackupRepository repository, List<CatalogScan.Found> page, Map<BackupId, String> retention) {
+        String location = repository.location().toString();
         return page.stream()
-                .map(found -> found.backup()
-                        .entry()
-                        .withTables(tables.computeIfAbsent(found.backup().tables(), BackupCatalog::tables))
+                .map(found -> found.summary()
+                        .map(backup -> BackupEntry.of(backup.contents(), location, backup.lockedUntil()))
+                        .orElseGet(
+                                () -> BackupEntry.withoutManifest(found.listed().id(), location, found.error()))
                         .with(found.listed().results())
                         .withRetention(
                                 Optional.ofNullable(retention.get(found.listed().id()))))
                 .toList();
-    }
-
-    private static List<TableName> tables(String packed) {
-        return CachedBackup.unpack(packed).stream().map(TableName::new).toList();
     }
 
     private Map<BackupId, List<BackupMarker>> restores(List<CatalogScan.Found> page) throws IOException {

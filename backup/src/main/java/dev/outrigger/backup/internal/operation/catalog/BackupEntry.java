@@ -38,10 +38,14 @@ public record BackupEntry(
         Optional<String> error) {
 
     public static BackupEntry of(Manifest manifest, String location, Optional<Instant> lockedUntil) {
+        return of(BackupContents.of(manifest), location, lockedUntil);
+    }
+
+    public static BackupEntry of(BackupContents contents, String location, Optional<Instant> lockedUntil) {
         return new BackupEntry(
-                manifest.id(),
+                contents.id(),
                 location,
-                Optional.of(BackupContents.of(manifest)),
+                Optional.of(contents),
                 lockedUntil,
                 VerificationHistory.NONE,
                 Optional.empty(),

@@ -17,10 +17,6 @@ record CatalogPosition(Optional<Instant> timestamp, BackupId id) implements Comp
             .thenComparing(CatalogPosition::id);
     private static final char SEPARATOR = '~';
 
-    static CatalogPosition of(BackupEntry entry) {
-        return new CatalogPosition(entry.timestamp(), entry.id());
-    }
-
     /**
      * Parses a cursor.
      *

@@ -1,7 +1,6 @@
 package dev.outrigger.backup.internal.operation.catalog;
 
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.MarkerName;
@@ -9,11 +8,12 @@ import dev.outrigger.backup.internal.format.names.RepositoryFileName;
 import dev.outrigger.backup.internal.format.names.RepositoryFileName.ManifestName;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.BackupSummaries;
+import dev.outrigger.backup.internal.repository.BackupSummary;
+import dev.outrigger.backup.internal.repository.BackupSummary.Detail;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader;
-import dev.outrigger.backup.internal.repository.ObjectVersionMap;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
-import dev.outrigger.backup.internal.repository.retention.TableSizes;
 import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -25,7 +25,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -40,10 +39,8 @@ final class CatalogScan implements BackupRepository.Visitor {
     private static final int BATCH = 128;
     private static final Comparator<Found> ORDER = Comparator.comparing(Found::position);
 
-    private final BackupRepository repository;
     private final ManifestBatchReader reader;
-    private final String location;
-    private final CatalogCache cache;
+    private final BackupSummaries summaries;
     private final Observer retention;
     private final Predicate<CatalogPosition> wanted;
     private final int limit;
@@ -53,7 +50,7 @@ final class CatalogScan implements BackupRepository.Visitor {
     private final Deque<Described> described = new ArrayDeque<>();
     private final AtomicInteger failures = new AtomicInteger();
     private final AtomicReference<IOException> lastFailure = new AtomicReference<>();
-    private volatile String lastTables = "";
+
     private int manifests;
     private boolean truncated;
 
@@ -62,16 +59,10 @@ final class CatalogScan implements BackupRepository.Visitor {
      * @param wanted accepts the positions that may be on the page
      * @param limit the largest number of backups on the page
      */
-    CatalogScan(
-            BackupRepository repository,
-            CatalogCache cache,
-            Observer retention,
-            Predicate<CatalogPosition> wanted,
-            int limit) {
-        this.repository = repository;
+    CatalogScan(BackupRepository repository, Observer retention, Predicate<CatalogPosition> wanted, int limit) {
+
         this.reader = repository.listedManifests();
-        this.location = repository.location().toString();
-        this.cache = cache;
+        this.summaries = repository.summaries();
         this.retention = retention;
         this.wanted = wanted;
         this.limit = limit;
@@ -86,42 +77,49 @@ final class CatalogScan implements BackupRepository.Visitor {
             return false;
         }
 
-        default boolean dependsOnTables(BackupEntry entry) {
-            return false;
-        }
-
-        default boolean dependsOnStoredTime(Manifest manifest) {
-            return false;
+        /** Any thread may call this. */
+        default Detail detail(BackupId id) {
+            return Detail.CONTENTS;
         }
 
         default void add(Found found) {}
     }
 
     /** The objects of a backup: its manifest, the restores that use it, and the results of its verifications. */
-    record Listed(
-            BackupId id,
-            StoredObject manifest,
-            ObjectVersionMap.Key key,
-            List<MarkerName> restores,
-            VerificationHistory results) {
+    record Listed(BackupId id, StoredObject manifest, List<MarkerName> restores, VerificationHistory results) {
 
         ManifestBatchReader.Entry entry() {
             return ManifestBatchReader.Entry.of(id, manifest);
         }
     }
 
-    /** @param content empty while only the position is known */
-    record Found(Listed listed, CatalogPosition position, Optional<CachedBackup> content) {
+    /**
+     * @param summary empty while only the position is known, and if the manifest is corrupt or unread
+     * @param error why the store has not returned the manifest
+     */
+    record Found(Listed listed, CatalogPosition position, Optional<BackupSummary> summary, Optional<String> error) {
 
-        CachedBackup backup() {
-            return content.orElseThrow();
+        static Found of(Listed listed, BackupSummary summary) {
+            CatalogPosition position =
+                    new CatalogPosition(Optional.of(summary.contents().time()), listed.id());
+            return new Found(listed, position, Optional.of(summary), Optional.empty());
+        }
+
+        static Found withoutSummary(Listed listed, Optional<Instant> timestamp, Optional<String> error) {
+            return new Found(listed, new CatalogPosition(timestamp, listed.id()), Optional.empty(), error);
+        }
+
+        /** Tells whether nothing more needs to be read to show the backup. */
+        private boolean isComplete() {
+            return summary.map(BackupSummary::isLockKnown)
+                    .orElse(position.timestamp().isEmpty());
         }
     }
 
     /**
      * The result of a scan.
      *
-     * @param backups with their content, the newest first
+     * @param backups with their summaries, the newest first
      * @param complete whether the store has returned all manifests
      * @param last the end of the page, if other backups follow
      */
@@ -162,15 +160,19 @@ final class CatalogScan implements BackupRepository.Visitor {
         requireOneRead(failures.get(), manifests);
         Optional<CatalogPosition> last = truncated ? Optional.of(page.element().position()) : Optional.empty();
         List<Found> backups = new ArrayList<>();
-        List<Listed> missing = new ArrayList<>();
+        List<Found> incomplete = new ArrayList<>();
         for (Found found : page) {
-            Optional<Found> known = found.content().isPresent() ? Optional.of(found) : cached(found.listed());
-            known.ifPresentOrElse(backups::add, () -> missing.add(found.listed()));
+            Found known = found.isComplete() || found.summary().isPresent()
+                    ? found
+                    : cached(found.listed()).orElse(found);
+            (known.isComplete() ? backups : incomplete).add(known);
         }
         int earlier = failures.get();
-        backups.addAll(read(missing));
+        reader.map(incomplete, found -> found.listed().entry(), found -> read(found.listed(), found.summary(), true))
+                .forEach(read -> read.ifPresent(backups::add));
         requireOneRead(failures.get() - earlier, page.size());
-        return new Page(backups.stream().map(this::keep).sorted(ORDER).toList(), failures.get() == 0, last);
+        backups.forEach(found -> found.summary().ifPresent(summaries::keep));
+        return new Page(backups.stream().sorted(ORDER).toList(), failures.get() == 0, last);
     }
 
     /** Throws if all reads have failed, since then the store is at fault. Otherwise a failure concerns only one backup. */
@@ -196,29 +198,19 @@ final class CatalogScan implements BackupRepository.Visitor {
             if (backup.manifest.isPresent()) {
                 StoredObject manifest = backup.manifest.get();
                 VerificationHistory results = new VerificationHistory(backup.results);
-                add(new Listed(backup.id, manifest, key(manifest, backup.results), backup.restores, results));
+                add(new Listed(backup.id, manifest, backup.restores, results));
             }
         }
     }
 
-    /** Returns the cache key. A failed verification changes it, since tables or the manifest may be damaged without a new object version. */
-    private ObjectVersionMap.Key key(StoredObject manifest, List<VerificationRecordName> results) {
-        StringBuilder scope = new StringBuilder(location);
-        results.stream().filter(name -> !name.outcome().isFine()).forEach(name -> scope.append(name.file()));
-        return ObjectVersionMap.Key.of(scope.toString(), manifest);
-    }
-
     private void add(Listed listed) throws IOException {
-        Optional<Instant> timestamp = cache.timestamp(listed.key());
-        if (timestamp.equals(Optional.of(CatalogCache.TOMBSTONE))
-                || (timestamp.isEmpty() && reader.isKnownTombstone(listed.entry()))) {
+        BackupSummaries.Known known = summaries.known(listed.entry(), listed.results());
+        if (known.isTombstone() || (listed.results().hasBadResult() && reader.isKnownTombstone(listed.entry()))) {
             return;
         }
         manifests++;
-        if (timestamp.equals(Optional.of(CatalogCache.CORRUPT))) {
-            add(withoutManifest(listed, Optional.empty()));
-        } else if (timestamp.isPresent() && !retention.needs(listed.id())) {
-            add(new Found(listed, new CatalogPosition(timestamp, listed.id()), Optional.empty()));
+        if (known.isCorrupt() || (known.timestamp().isPresent() && !retention.needs(listed.id()))) {
+            add(Found.withoutSummary(listed, known.timestamp(), Optional.empty()));
         } else {
             cached(listed).ifPresentOrElse(this::add, () -> batch.add(listed));
         }
@@ -228,12 +220,15 @@ final class CatalogScan implements BackupRepository.Visitor {
     }
 
     private void readBatch() throws IOException {
-        read(batch).forEach(this::add);
+        reader.map(batch, Listed::entry, listed -> read(listed, Optional.empty(), false))
+                .forEach(read -> read.ifPresent(this::add));
         batch.clear();
     }
 
-    private void add(Found added) {
-        Found found = retention.needs(added.listed().id()) ? keep(added) : added;
+    private void add(Found found) {
+        if (retention.needs(found.listed().id())) {
+            found.summary().ifPresent(summaries::keep);
+        }
         retention.add(found);
         if (wanted.test(found.position())) {
             page.add(found);
@@ -244,78 +239,31 @@ final class CatalogScan implements BackupRepository.Visitor {
         }
     }
 
-    /** Caches a backup that the page or the rule needs. Others stay out, so that the first scan of a large location does not evict these. */
-    private Found keep(Found found) {
-        return found.position().timestamp().isEmpty()
-                ? found
-                : found(found.listed(), cache.put(found.listed().key(), found.backup()));
-    }
-
     private Optional<Found> cached(Listed listed) {
-        return cache.find(listed.key()).map(backup -> found(listed, backup));
+        return summaries
+                .cached(listed.entry(), listed.results(), retention.detail(listed.id()))
+                .map(summary -> Found.of(listed, summary));
     }
 
-    /** Reads the manifests, and leaves out tombstones. */
-    private List<Found> read(List<Listed> backups) throws IOException {
-        return reader.map(backups, Listed::entry, this::read).stream()
-                .flatMap(Optional::stream)
-                .toList();
-    }
-
-    private Optional<Found> read(Listed listed) throws IOException {
-        Optional<Manifest> manifest;
-        Optional<Instant> lockedUntil;
-        Optional<Instant> storedAt;
+    /** Reads what is not known of a backup yet. Returns empty for a tombstone. */
+    private Optional<Found> read(Listed listed, Optional<BackupSummary> known, boolean isOnPage) throws IOException {
         try {
-            manifest = reader.read(listed.entry());
-            lockedUntil = manifest.isPresent() ? repository.lockedUntil(manifest.get()) : Optional.empty();
-            storedAt = manifest.filter(retention::dependsOnStoredTime).isPresent()
-                    ? repository.modifiedAt(new ManifestName(listed.id()))
-                    : Optional.empty();
+            Optional<BackupSummary> summary = known.isPresent()
+                    ? known
+                    : summaries.read(listed.entry(), listed.results(), retention.detail(listed.id()));
+            return summary.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Found.of(listed, isOnPage ? summaries.withLock(summary.get()) : summary.get()));
         } catch (BadManifestException e) {
-            // Cache this only if the listed version was read, since that version can be put back from a copy.
-            if (repository.stat(listed.manifest().name()).equals(Optional.of(listed.manifest()))) {
-                cache.putTimestamp(listed.key(), CatalogCache.CORRUPT);
-            }
-            return Optional.of(withoutManifest(listed, Optional.empty()));
+            summaries.noteCorrupt(listed.entry(), listed.results());
+            return Optional.of(Found.withoutSummary(listed, Optional.empty(), Optional.empty()));
         } catch (InterruptedIOException e) {
             throw e;
         } catch (IOException e) {
             failures.incrementAndGet();
             lastFailure.set(e);
-            cache.forgetTimestamp(listed.key());
-            return Optional.of(withoutManifest(listed, Optional.of(RepositoryFactory.describe(e))));
+            return Optional.of(
+                    Found.withoutSummary(listed, Optional.empty(), Optional.of(RepositoryFactory.describe(e))));
         }
-        if (manifest.isEmpty()) {
-            return Optional.empty();
-        }
-        boolean isBackup = manifest.get().status().isBackup();
-        cache.putTimestamp(listed.key(), isBackup ? manifest.get().timestamp() : CatalogCache.TOMBSTONE);
-        if (!isBackup) {
-            return Optional.empty();
-        }
-        BackupEntry entry = BackupEntry.of(manifest.get(), location, lockedUntil);
-        TableSizes sizes = retention.dependsOnTables(entry) ? TableSizes.of(manifest.get()) : TableSizes.NEGLIGIBLE;
-        return Optional.of(found(listed, content(listed, entry).withRetentionFacts(sizes, storedAt)));
-    }
-
-    private CachedBackup content(Listed listed, BackupEntry entry) throws IOException {
-        VerificationHistory results = retention.dependsOnTables(entry) ? listed.results() : VerificationHistory.NONE;
-        CachedBackup backup = CachedBackup.of(entry, repository.verifications().damagedTables(entry.tables(), results));
-        // Most backups have the same tables as the one before. Sharing them keeps a batch small in memory.
-        String before = lastTables;
-        CachedBackup shared = before.equals(backup.tables()) ? backup.sharing(before) : backup;
-        lastTables = shared.tables();
-        return shared;
-    }
-
-    private Found withoutManifest(Listed listed, Optional<String> error) {
-        return found(
-                listed,
-                CachedBackup.of(BackupEntry.withoutManifest(listed.id(), location, error), Optional.of(Set.of())));
-    }
-
-    private static Found found(Listed listed, CachedBackup backup) {
-        return new Found(listed, CatalogPosition.of(backup.entry()), Optional.of(backup));
     }
 }

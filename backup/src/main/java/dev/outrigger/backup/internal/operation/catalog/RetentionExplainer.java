@@ -1,28 +1,26 @@
 package dev.outrigger.backup.internal.operation.catalog;
 
 import dev.outrigger.backup.internal.context.BackupContext;
-import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
-import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.operation.catalog.CatalogScan.Found;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.BackupSummary;
+import dev.outrigger.backup.internal.repository.BackupSummary.Detail;
+import dev.outrigger.backup.internal.repository.TableMemory;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
-import dev.outrigger.backup.internal.repository.retention.TableSizes;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
-import dev.outrigger.backup.internal.repository.retention.WriterBackups.Summary;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Tells people when a rule may delete the backups on a page. That depends on all backups of this node's writer, which it collects during a
@@ -31,7 +29,7 @@ import java.util.stream.Stream;
 final class RetentionExplainer implements CatalogScan.Observer {
 
     static final int MAX_BACKUPS = 15_000;
-    private static final int MAX_TABLE_CHARACTERS = 4_000_000;
+    private static final int MAX_TABLE_BYTES = 8_000_000;
 
     private final BackupContext context;
     private final Optional<RetentionRule> rule;
@@ -41,10 +39,9 @@ final class RetentionExplainer implements CatalogScan.Observer {
     private final Optional<List<WriterIndexEntry>> index;
 
     private final Set<BackupId> ids;
-    private final Map<BackupId, CachedBackup> backups = new HashMap<>();
+    private final Map<BackupId, BackupSummary> backups = new HashMap<>();
     private final Map<BackupId, VerificationHistory> results = new HashMap<>();
-    private final Set<String> tables = new HashSet<>();
-    private long characters;
+    private final TableMemory tables = new TableMemory();
     private Optional<BackupId> corrupt = Optional.empty();
 
     private RetentionExplainer(
@@ -78,31 +75,22 @@ final class RetentionExplainer implements CatalogScan.Observer {
     }
 
     private boolean isCollecting() {
-        return rule.isPresent() && index.isPresent() && characters <= MAX_TABLE_CHARACTERS;
+        return rule.isPresent() && index.isPresent() && tables.bytes() <= MAX_TABLE_BYTES;
     }
 
-    /** Tells whether it matters which tables of a backup are damaged, and how large they are. Any thread may call this. */
+    /** When the store received a manifest costs a request, and matters only to a calendar and to an earlier rule with an age. */
     @Override
-    public boolean dependsOnTables(BackupEntry entry) {
-        return rule.isPresent() && isOwn(entry);
-    }
-
-    /** Tells whether it matters when the store received a manifest, which costs a request. Any thread may call this. */
-    @Override
-    public boolean dependsOnStoredTime(Manifest manifest) {
-        if (rule.isEmpty() || !manifest.status().isBackup()) {
-            return false;
+    public Detail detail(BackupId id) {
+        if (rule.isEmpty() || !ids.contains(id)) {
+            return Detail.CONTENTS;
         }
-        Optional<BackupOrigin> own =
-                manifest.origin().filter(origin -> origin.writer().equals(context.writer()));
-        return (rule.get().hasShorterAge() && own.isPresent())
-                || (rule.get().widest().calendar().isPresent()
-                        && own.flatMap(BackupOrigin::rule)
-                                .equals(Optional.of(rule.get().name())));
+        return rule.get().hasShorterAge() || rule.get().widest().calendar().isPresent()
+                ? Detail.STORED_AT
+                : Detail.TABLES;
     }
 
-    private boolean isOwn(BackupEntry entry) {
-        return entry.writer().equals(Optional.of(context.writer()));
+    private static Optional<BackupOrigin> origin(Found found) {
+        return found.summary().flatMap(summary -> summary.contents().origin());
     }
 
     /** Receives each backup that a scan finds. */
@@ -113,15 +101,12 @@ final class RetentionExplainer implements CatalogScan.Observer {
             corrupt = corrupt.or(() -> Optional.of(id).filter(ids::contains));
         } else if (needs(id)) {
             collect(found);
-            CachedBackup backup = found.backup();
-            characters += backup.damagedTables().orElse("").length()
-                    + backup.sizes().memory() / Character.BYTES
-                    + (tables.add(backup.tables()) ? backup.tables().length() : 0);
+            tables.add(found.summary().orElseThrow());
         }
     }
 
     private void collect(Found found) {
-        backups.put(found.listed().id(), found.backup());
+        backups.put(found.listed().id(), found.summary().orElseThrow());
         results.put(found.listed().id(), found.listed().results());
     }
 
@@ -130,7 +115,7 @@ final class RetentionExplainer implements CatalogScan.Observer {
         List<Found> own = page.stream()
                 .filter(found -> index.isPresent()
                         ? ids.contains(found.listed().id())
-                        : isOwn(found.backup().entry()))
+                        : origin(found).map(BackupOrigin::writer).equals(Optional.of(context.writer())))
                 .toList();
         if (own.isEmpty() || corrupt.isPresent()) {
             return own.stream()
@@ -147,45 +132,38 @@ final class RetentionExplainer implements CatalogScan.Observer {
                     + " A cleanup with dry_run=true tells what retention rule "
                     + rule.get().name() + " deletes";
             own.stream()
-                    .map(found -> found.backup().entry())
-                    .filter(entry -> entry.origin().flatMap(BackupOrigin::rule).equals(rule.map(RetentionRule::name)))
-                    .forEach(entry -> texts.replace(entry.id(), unknown));
+                    .filter(found -> origin(found).flatMap(BackupOrigin::rule).equals(rule.map(RetentionRule::name)))
+                    .forEach(found -> texts.replace(found.listed().id(), unknown));
         }
         return texts;
     }
 
     /** Evaluates the rule for a page. Ignores tables that no backup on the page has, since they do not affect these backups. */
     private Map<BackupId, String> decide(List<Found> own) throws IOException {
-        Map<String, TableName> shown = new HashMap<>();
-        own.stream()
-                .map(found -> found.backup().tables())
+        Set<TableName> shown = own.stream()
+                .flatMap(found -> found.summary().stream())
+                .map(summary -> summary.contents().tables())
                 .distinct()
-                .forEach(packed ->
-                        CachedBackup.unpack(packed).forEach(name -> shown.computeIfAbsent(name, TableName::new)));
-        Map<String, List<TableName>> unpacked = new HashMap<>();
-        Map<String, List<String>> packedNames = new HashMap<>();
-        Map<BackupId, Summary> summaries = new HashMap<>();
+                .flatMap(List::stream)
+                .collect(Collectors.toSet());
+        IdentityHashMap<List<TableName>, List<TableName>> shownOf =
+                new IdentityHashMap<>(); // Backups share their lists.
+        Map<BackupId, BackupSummary> summaries = new HashMap<>();
         backups.forEach((id, backup) -> {
-            List<TableName> names = unpacked.computeIfAbsent(backup.tables(), packed -> unpack(packed, shown));
-            BackupContents contents = backup.entry().contents().orElseThrow().withTables(names);
-            Optional<Set<TableName>> damaged = backup.damagedTables().map(packed -> Set.copyOf(unpack(packed, shown)));
-            TableSizes sizes = backup.sizes()
-                    .retain(packedNames.computeIfAbsent(backup.tables(), CachedBackup::unpack), shown::containsKey);
-            summaries.put(id, new Summary(contents, sizes, damaged, backup.storedAt()));
+            List<TableName> all = backup.contents().tables();
+            List<TableName> names = shownOf.computeIfAbsent(
+                    all, same -> all.stream().filter(shown::contains).toList());
+            summaries.put(id, backup.withTables(names, backup.sizes().retain(all, shown::contains)));
         });
         List<WriterIndexEntry> entries =
                 index.orElseGet(() -> own.stream().map(this::indexEntry).toList());
         return new WriterBackups(context, repository, context.writer()).describe(rule, entries, results, summaries);
     }
 
-    private static List<TableName> unpack(String packed, Map<String, TableName> shown) {
-        return CachedBackup.unpack(packed).stream()
-                .flatMap(name -> Stream.ofNullable(shown.get(name)))
-                .toList();
-    }
-
     private WriterIndexEntry indexEntry(Found own) {
-        BackupEntry entry = own.backup().entry();
-        return new WriterIndexEntry(context.writer().encoded(), entry.sequence(), entry.id());
+        return new WriterIndexEntry(
+                context.writer().encoded(),
+                origin(own).orElseThrow().sequence(),
+                own.listed().id());
     }
 }

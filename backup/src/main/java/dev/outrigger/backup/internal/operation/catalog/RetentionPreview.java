@@ -6,7 +6,6 @@ import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.KeepReason;
 import dev.outrigger.backup.internal.repository.retention.KeepRecord;
 import dev.outrigger.backup.internal.repository.retention.Retention;
@@ -45,18 +44,16 @@ public record RetentionPreview(Optional<RetentionRule> rule, List<Entry> backups
     /**
      * Reads the backups, and applies a policy to them.
      *
-     * @param remembered what the last cleanup has read
      * @throws RejectedRequestException with {@code UNUSABLE} if a cleanup would delete nothing because a record is unreadable
      * @throws IOException if the store fails
      */
-    public static RetentionPreview of(
-            BackupContext context, BackupRepository repository, BackupPolicy policy, BackupSummaryCache remembered)
+    public static RetentionPreview of(BackupContext context, BackupRepository repository, BackupPolicy policy)
             throws IOException, RejectedRequestException {
         Optional<RetentionRule> rule;
         List<WriterBackup> backups;
         try {
             rule = KeepRecord.read(repository, context.writer(), policy).rule(context);
-            backups = new WriterBackups(context, repository, context.writer(), remembered).readFor(rule);
+            backups = WriterBackups.cached(context, repository).readFor(rule);
         } catch (UnreadableKeepRecordException e) {
             throw unreadable(e, UnreadableKeepRecordException.REMEDY);
         } catch (BadManifestException e) {

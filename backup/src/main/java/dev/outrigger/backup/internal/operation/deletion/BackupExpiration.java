@@ -12,7 +12,6 @@ import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
-import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals;
 import dev.outrigger.backup.internal.repository.retention.KeepReason;
 import dev.outrigger.backup.internal.repository.retention.KeepRecord;
@@ -52,15 +51,13 @@ public final class BackupExpiration {
     private final BackupRepository repository;
     private final JobControl control;
     private final BackupTotals remaining = new BackupTotals();
-    private final BackupSummaryCache remembered;
+
     private Optional<SeriesMarkName.Member> newestMember = Optional.empty();
     private Optional<String> skipped = Optional.empty();
     private boolean foundForeign;
 
-    /** @param remembered a cache that avoids reading manifests again as long as the rule deletes nothing */
-    public BackupExpiration(
-            BackupContext context, BackupRepository repository, JobControl control, BackupSummaryCache remembered) {
-        this.remembered = remembered;
+    public BackupExpiration(BackupContext context, BackupRepository repository, JobControl control) {
+
         this.context = context;
         this.repository = repository;
         this.control = control;
@@ -100,7 +97,7 @@ public final class BackupExpiration {
     }
 
     private List<BackupId> apply(RuleReader reader) throws IOException {
-        WriterBackups writerBackups = new WriterBackups(context, repository, context.writer(), remembered);
+        WriterBackups writerBackups = WriterBackups.cached(context, repository);
         List<WriterBackup> backups;
         Optional<RetentionRule> rule;
         boolean deletes;
@@ -124,7 +121,7 @@ public final class BackupExpiration {
             reportUnreadBackups(e);
             throw e;
         }
-        writerBackups.remember();
+
         foundForeign = backups.stream().anyMatch(WriterBackup::isForeign);
         newestMember = writerBackups.newestMember();
         writerBackups.removeUnusedEntries();

@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares the backups of the node's writer at one location with the node's present data.
@@ -47,11 +49,8 @@ final class ForeignBackupScan {
     private final ShardLossBackups lossBackups;
     private final Lock lock = new ReentrantLock();
 
-    /** Guarded by the lock. */
-    private final WriterIndexCache indexCache;
-
-    /** The last backup that has raised the notice and was then found gone. Guarded by the lock. */
-    private Optional<BackupId> lastGone = Optional.empty();
+    /** As of the running scan. Guarded by the lock. */
+    private IndexedBackups indexed = IndexedBackups.NONE;
 
     private volatile List<SuggestedBackup> toRestore = List.of();
 
@@ -71,7 +70,6 @@ final class ForeignBackupScan {
         this.resolver = resolver;
         this.detector = detector;
         this.lossBackups = new ShardLossBackups(location, onlyRead, context, tracker, sharedLineage);
-        this.indexCache = new WriterIndexCache(context.writer());
     }
 
     /** Returns the backups that the notice names, as of the last scan. Does not block. */
@@ -100,17 +98,14 @@ final class ForeignBackupScan {
             throw Interrupts.toIoException(e);
         }
         try {
-            // Read the backups that the notice names again, since they may have been deleted.
-            indexCache.forget(id -> afresh
-                    || toRestore.stream().anyMatch(named -> named.backup().id().equals(id)));
-            return scan(repository);
+            return scan(repository, afresh);
         } finally {
             lock.unlock();
         }
     }
 
-    private List<BackupEntry> scan(BackupRepository repository) throws IOException {
-        ScannedBackups backups = new ScannedBackups(location, onlyRead, read(repository), tracker);
+    private List<BackupEntry> scan(BackupRepository repository, boolean afresh) throws IOException {
+        ScannedBackups backups = new ScannedBackups(location, onlyRead, read(repository, afresh), tracker);
         tracker.lastBackupFound(location, onlyRead ? 0 : backups.lastSequence());
         // Ask the members only after reading the backups, since a member shares its stamp before it writes the backup.
         boolean knowsAll = !backups.needsMembers() || sharedLineage.exchange();
@@ -134,33 +129,31 @@ final class ForeignBackupScan {
     }
 
     /** Reads the writer's backups. Adds the one that raised the notice if the index lacks it, as it may in a copy of a location. */
-    private List<BackupEntry> read(BackupRepository repository) throws IOException {
+    private List<BackupEntry> read(BackupRepository repository, boolean afresh) throws IOException {
         Optional<BackupId> sighted = tracker.state().noticeCause(location).map(NoticeCause::backup);
-        sighted.ifPresent(id -> indexCache.forget(id::equals));
-        List<BackupEntry> backups = new ArrayList<>(indexCache.read(repository));
+        // The notice must name no backup that has become unreadable.
+        Set<BackupId> named = Stream.concat(
+                        sighted.stream(),
+                        toRestore.stream().map(each -> each.backup().id()))
+                .collect(Collectors.toSet());
+        indexed = IndexedBackups.read(repository, context.writer(), id -> afresh || named.contains(id));
+        List<BackupEntry> backups = new ArrayList<>(indexed.readable());
         if (sighted.isPresent()
                 && backups.stream().noneMatch(backup -> backup.id().equals(sighted.get()))
                 && !isUnreadable(sighted.get())) {
             try {
-                WriterIndexCache.asBackup(repository, repository.manifests().readOrMalformed(sighted.get()))
+                IndexedBackups.asBackup(repository, repository.manifests().readOrMalformed(sighted.get()))
                         .ifPresent(backups::add);
             } catch (BadManifestException e) {
                 LOG.debug("The manifest of backup {} cannot be read any more", sighted.get(), e);
             }
         }
-        boolean isGone = sighted.isPresent()
-                && backups.stream().noneMatch(backup -> backup.id().equals(sighted.get()));
-        if (isGone && !sighted.equals(lastGone)) {
-            // Whoever has deleted it may have deleted others. The notice would name them one scan after the other.
-            indexCache.forget(any -> true);
-            backups = indexCache.read(repository);
-            lastGone = sighted;
-        }
+
         return backups;
     }
 
     private boolean isUnreadable(BackupId id) {
-        return indexCache.unreadable().stream().anyMatch(entry -> entry.id().equals(id));
+        return indexed.unreadable().stream().anyMatch(entry -> entry.id().equals(id));
     }
 
     /** Raises, renews or ends the notice for this location. */
@@ -184,7 +177,7 @@ final class ForeignBackupScan {
     /** Returns the unreadable backups if they predate the node's new data. */
     private List<WriterIndexEntry> olderUnreadable(BackupRepository repository) throws IOException {
         Optional<NewData> newData = tracker.newData();
-        List<WriterIndexEntry> unreadable = indexCache.unreadable();
+        List<WriterIndexEntry> unreadable = indexed.unreadable();
         if (newData.isEmpty() || unreadable.isEmpty()) {
             return List.of();
         }

@@ -37,7 +37,7 @@ final class LostNodeBackups {
     static LostNodeBackups read(BackupRepository repository, WriterName writer, List<BackupEntry> backups)
             throws IOException {
         return new LostNodeBackups(
-                backups.stream().sorted(WriterIndexCache.NEWEST_FIRST).toList(),
+                backups.stream().sorted(IndexedBackups.NEWEST_FIRST).toList(),
                 DataLossHistory.read(repository, writer),
                 DroppedTables.declared(repository, writer));
     }

@@ -183,7 +183,7 @@ final class RecordedRestoreResolver {
                 .findFirst();
         return own.isPresent()
                 ? own
-                : WriterIndexCache.asBackup(repository, repository.manifests().readOrMalformed(id));
+                : IndexedBackups.asBackup(repository, repository.manifests().readOrMalformed(id));
     }
 
     /** Removes the "dropped" marks of the restored tables. The node does this because the tool writes nothing to a location. */

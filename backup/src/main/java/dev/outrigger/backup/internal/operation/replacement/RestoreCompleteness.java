@@ -63,7 +63,8 @@ record RestoreCompleteness(boolean isComplete, boolean isReplaced, List<BackupEn
                     ? Long.MAX_VALUE
                     : sources.stream().mapToLong(BackupEntry::sequence).max().orElseThrow();
             Predicate<BackupEntry> shown = counts.and(backup -> backup.sequence() <= last);
-            List<BackupEntry> all = new ArrayList<>(new WriterIndexCache(writer).read(repository));
+            List<BackupEntry> all = new ArrayList<>(
+                    IndexedBackups.read(repository, writer, any -> true).readable());
             all.addAll(sources);
             LostNodeBackups lost = LostNodeBackups.read(repository, writer, all);
 

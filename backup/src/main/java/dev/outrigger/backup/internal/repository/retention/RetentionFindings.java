@@ -54,11 +54,10 @@ public final class RetentionFindings {
         this.backups = backups;
     }
 
-    public static RetentionFindings read(
-            BackupContext context, BackupRepository repository, BackupPolicy policy, BackupSummaryCache remembered)
+    public static RetentionFindings read(BackupContext context, BackupRepository repository, BackupPolicy policy)
             throws IOException, BadManifestException, UnreadableKeepRecordException {
         KeepRecord record = KeepRecord.read(repository, context.writer(), policy);
-        WriterBackups reader = new WriterBackups(context, repository, context.writer(), remembered);
+        WriterBackups reader = WriterBackups.cached(context, repository);
         return new RetentionFindings(context, repository, record, reader.readFor(record.rule(context)));
     }
 

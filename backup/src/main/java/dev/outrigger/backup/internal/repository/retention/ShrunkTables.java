@@ -30,13 +30,8 @@ public record ShrunkTables(Set<TableName> exempt, Map<TableName, Long> acceptedS
     /** The files of an idle engine vary by more than the factor below this size. */
     static final long MIN_BYTES = 1024 * 1024;
 
-    /** Compactions alone change the size of a table by a factor of three or four. */
+    /** Compactions alone change the size of a table by a factor of three or four. {@link TableSizes#NEGLIGIBLE_BYTES} depends on both. */
     static final int FACTOR = 10;
-
-    /** Tells whether a copy is so small that its exact size decides nothing. */
-    static boolean isNegligible(long bytes) {
-        return bytes < MIN_BYTES / FACTOR;
-    }
 
     /** A table in one backup. */
     private record Copy(WriterBackup backup, long bytes) {

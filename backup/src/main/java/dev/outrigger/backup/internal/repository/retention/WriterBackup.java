@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
+import dev.outrigger.backup.internal.repository.TableSizes;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Instant;

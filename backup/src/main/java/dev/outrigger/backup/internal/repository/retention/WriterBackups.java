@@ -4,10 +4,8 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
-import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.ChangeRecordName;
-import dev.outrigger.backup.internal.format.names.RepositoryFileName.ManifestName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName;
@@ -15,18 +13,17 @@ import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.BackupSummaries;
+import dev.outrigger.backup.internal.repository.BackupSummary;
+import dev.outrigger.backup.internal.repository.BackupSummary.Detail;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.WriterIndex;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -51,14 +48,10 @@ public final class WriterBackups {
     private final WriterName writer;
     private final WriterIndex index;
     private final ManifestBatchReader manifests;
-    private final BackupSummaryCache remembered;
+    private final BackupSummaries summaries;
+    private final boolean usesCache;
     private final VerificationRecords verifications;
     private final List<WriterBackup> backups = new ArrayList<>();
-
-    /** Interns the table names. A thousand backups of a thousand tables would otherwise need a million instances. */
-    private final Map<TableName, TableName> tableNames = new ConcurrentHashMap<>();
-
-    private volatile Optional<BackupContents> lastRead = Optional.empty();
 
     private final List<Listed> unused = new ArrayList<>();
 
@@ -79,9 +72,8 @@ public final class WriterBackups {
     /** The results of verifications when the backups were read. */
     private Map<BackupId, VerificationHistory> results = Map.of();
 
-    private final Map<StoredObject, Summary> latest = new HashMap<>();
     private List<Listed> listed = List.of();
-    private boolean needsTimes;
+    private Detail detail = Detail.TABLES;
     private boolean isRefreshed;
     private boolean isFresh = true;
 
@@ -89,32 +81,24 @@ public final class WriterBackups {
 
     /** Reads each manifest afresh. */
     public WriterBackups(BackupContext context, BackupRepository repository, WriterName writer) {
-        this(context, repository, writer, new BackupSummaryCache());
+        this(context, repository, writer, false);
     }
 
-    /** Reads only the manifests that have changed since they were remembered. A deletion must call {@link #readAfresh} first. */
-    public WriterBackups(
-            BackupContext context, BackupRepository repository, WriterName writer, BackupSummaryCache remembered) {
+    /** Returns a reader of this node's writer that reads only what the cache lacks. A deletion must call {@link #readAfresh} first. */
+    public static WriterBackups cached(BackupContext context, BackupRepository repository) {
+        return new WriterBackups(context, repository, context.writer(), true);
+    }
+
+    private WriterBackups(BackupContext context, BackupRepository repository, WriterName writer, boolean usesCache) {
         this.context = context;
         this.repository = repository;
         this.writer = writer;
         this.index = repository.index();
         this.manifests = repository.listedManifests();
-        this.remembered = remembered;
+        this.summaries = repository.summaries();
+        this.usesCache = usesCache;
         this.verifications = repository.verifications();
     }
-
-    /**
-     * What was read from the store about one backup. A process remembers it, and a list takes it from its cache.
-     *
-     * @param damagedTables the tables that have a damaged file; empty if not all damage is known
-     * @param storedAt when the store received the manifest, if the rule needs that
-     */
-    public record Summary(
-            BackupContents contents,
-            TableSizes sizes,
-            Optional<Set<TableName>> damagedTables,
-            Optional<Instant> storedAt) {}
 
     /**
      * Reads all backups, without the copies of tables that were dropped on purpose.
@@ -139,21 +123,21 @@ public final class WriterBackups {
         listed = entries.stream()
                 .map(entry -> new Listed(entry, versions.apply(entry.id())))
                 .toList();
-        needsTimes = rule.map(RetentionRule::widest)
+        boolean needsTimes = rule.map(RetentionRule::widest)
                 .filter(widest ->
                         widest.calendar().isPresent() || widest.minAge().isPresent())
                 .isPresent();
-        return readManifests(remembered.get());
+        detail = needsTimes ? Detail.STORED_AT : Detail.TABLES;
+        return readManifests(usesCache);
     }
 
     /** Reads the manifests again if some came from the cache. For the deletion protocol, the first reading then counts only as a pause. */
     public List<WriterBackup> readAfresh() throws IOException, BadManifestException {
-        return isFresh ? known() : readManifests(Map.of());
+        return isFresh ? known() : readManifests(false);
     }
 
-    private List<WriterBackup> readManifests(Map<StoredObject, Summary> earlier)
-            throws IOException, BadManifestException {
-        Map<Listed, Summary> found = readSummaries(earlier);
+    private List<WriterBackup> readManifests(boolean fromCache) throws IOException, BadManifestException {
+        Map<Listed, BackupSummary> found = readSummaries(fromCache);
         readMarks(found);
         backups.clear();
         unused.clear();
@@ -169,59 +153,48 @@ public final class WriterBackups {
         return known();
     }
 
-    private Map<Listed, Summary> readSummaries(Map<StoredObject, Summary> earlier)
-            throws IOException, BadManifestException {
-        Map<Listed, Summary> found = new ConcurrentHashMap<>();
+    private Map<Listed, BackupSummary> readSummaries(boolean fromCache) throws IOException, BadManifestException {
+        Map<Listed, BackupSummary> found = new ConcurrentHashMap<>();
         List<Listed> unread = new ArrayList<>();
         for (Listed each : listed) {
-            versionUnlessDamaged(each)
-                    .flatMap(version -> Optional.ofNullable(earlier.get(version)))
-                    .filter(summary -> !needsTimes || summary.storedAt().isPresent())
+            VerificationHistory checks = checks(each.entry().id());
+            // After a bad result, the manifest is read each time, because damage changes no version.
+            summaries
+                    .cached(each.manifest(), checks, detail)
+                    .filter(any -> fromCache && !checks.hasBadResult())
                     .ifPresentOrElse(summary -> found.put(each, summary), () -> unread.add(each));
         }
         isFresh = found.isEmpty();
-        found.values().forEach(summary -> summary.contents().tables().forEach(this::shared));
+
         unread.removeIf(each -> manifests.isKnownTombstone(each.manifest()));
         Optional<BadManifestException> malformed =
                 manifests.map(unread, Listed::manifest, each -> readInto(found, each)).stream()
                         .flatMap(Optional::stream)
                         .findFirst();
         if (malformed.isPresent()) {
-            remembered.forget();
+
             throw malformed.get();
         }
-        latest.clear();
-        found.forEach((each, summary) -> versionUnlessDamaged(each).ifPresent(version -> latest.put(version, summary)));
         return found;
     }
 
-    /** Remembers what was read, so that later readers need not read the same manifests. */
-    public void remember() {
-        remembered.replace(Map.copyOf(latest));
-    }
-
-    /** Returns the key for remembering a backup. After a bad result there is none, because damage changes no version of a manifest. */
-    private Optional<StoredObject> versionUnlessDamaged(Listed backup) {
-        return backup.manifest()
-                .object()
-                .filter(any -> !checks(backup.entry().id()).hasBadResult());
-    }
-
-    private Optional<BadManifestException> readInto(Map<Listed, Summary> found, Listed backup) throws IOException {
+    private Optional<BadManifestException> readInto(Map<Listed, BackupSummary> found, Listed backup)
+            throws IOException {
         try {
-            // Before the manifest: afterwards, the time could be that of a tombstone which has replaced it.
-            Optional<Instant> stored = needsTimes ? storedAt(backup.manifest()) : Optional.empty();
-            readSummary(backup.manifest(), stored).ifPresent(summary -> found.put(backup, summary));
+            Optional<BackupSummary> read = summaries.readOrMalformed(
+                    backup.manifest(), checks(backup.entry().id()), detail);
+            read.ifPresent(summaries::keep);
+            read.ifPresent(summary -> found.put(backup, summary));
             return Optional.empty();
         } catch (BadManifestException e) {
             return Optional.of(e);
         }
     }
 
-    private void readMarks(Map<Listed, Summary> found) throws IOException {
+    private void readMarks(Map<Listed, BackupSummary> found) throws IOException {
         List<SeriesId> series = listed.stream()
                 .flatMap(each -> Stream.ofNullable(found.get(each)))
-                .map(Summary::contents)
+                .map(BackupSummary::contents)
                 .flatMap(backup -> checks(backup.id()).unverifiedSeries(backup).stream())
                 .distinct()
                 .toList();
@@ -235,20 +208,20 @@ public final class WriterBackups {
     }
 
     /**
-     * Tells people when a rule may delete each backup. Reads no manifest, so no deletion may decide from this. The list
-     * of backups caches the store's time of a manifest by its ETag, so it can use an old date until a restart.
+     * Tells people when a rule may delete each backup. Reads no manifest, so no deletion may decide from this. The cache
+     * has the store's time of a manifest by its ETag, so the date can be an old one.
      *
      * @param entries the index of the writer
-     * @param summaries of the backups that exist
+     * @param existing the summaries of the backups that exist
      */
     public Map<BackupId, String> describe(
             Optional<RetentionRule> rule,
             List<WriterIndexEntry> entries,
             Map<BackupId, VerificationHistory> knownResults,
-            Map<BackupId, Summary> summaries)
+            Map<BackupId, BackupSummary> existing)
             throws IOException {
         // Without a rule, no text depends on the tables.
-        Set<String> tables = summaries.values().stream()
+        Set<String> tables = existing.values().stream()
                 .filter(any -> rule.isPresent())
                 .flatMap(summary -> summary.contents().tables().stream())
                 .distinct()
@@ -261,7 +234,7 @@ public final class WriterBackups {
             readChanges();
         }
         for (WriterIndexEntry entry : entries) {
-            backup(entry, Optional.ofNullable(summaries.get(entry.id()))).ifPresent(backups::add);
+            backup(entry, Optional.ofNullable(existing.get(entry.id()))).ifPresent(backups::add);
         }
         RetentionText text = new RetentionText(context.adminApi().get(), repository.location());
         // A list knows the ages only where they tell whether an earlier rule keeps a backup.
@@ -368,50 +341,13 @@ public final class WriterBackups {
                 .toList();
     }
 
-    private Optional<Instant> storedAt(ManifestBatchReader.Entry manifest) throws IOException, BadManifestException {
-        try {
-            return repository.modifiedAt(new ManifestName(manifest.id()));
-        } catch (StoreException e) {
-            if (e.mayConcernOneObject()) {
-                readManifest(manifest); // Names the backup, if the store refuses its manifest too.
-            }
-            throw e;
-        }
-    }
-
-    /** Returns empty for a tombstone. */
-    private Optional<Manifest> readManifest(ManifestBatchReader.Entry manifest)
-            throws IOException, BadManifestException {
-        return manifests
-                .readOrMalformed(manifest)
-                .filter(found -> found.status().isBackup());
-    }
-
-    private Optional<Summary> readSummary(ManifestBatchReader.Entry manifest, Optional<Instant> stored)
-            throws IOException, BadManifestException {
-        Optional<Manifest> read = readManifest(manifest);
-        Optional<BackupContents> backup = read.map(BackupContents::of);
-        if (backup.isEmpty()) {
-            return Optional.empty();
-        }
-        List<TableName> tables =
-                backup.get().tables().stream().map(this::shared).toList();
-        Optional<Set<TableName>> damaged = verifications.damagedTables(tables, checks(manifest.id()));
-        BackupContents contents = backup.get().withTables(tables).sharingWith(lastRead.orElse(backup.get()));
-        lastRead = Optional.of(contents);
-        return Optional.of(new Summary(contents, TableSizes.of(read.orElseThrow()), damaged, stored));
-    }
-
-    private TableName shared(TableName name) {
-        return tableNames.computeIfAbsent(name, same -> same);
-    }
-
-    private Optional<WriterBackup> backup(WriterIndexEntry entry, Optional<Summary> stored) throws IOException {
-        Optional<Summary> found = stored.filter(summary -> summary.contents().isIndexedAs(writer, entry));
+    private Optional<WriterBackup> backup(WriterIndexEntry entry, Optional<BackupSummary> stored) throws IOException {
+        Optional<BackupSummary> found =
+                stored.filter(summary -> summary.contents().isIndexedAs(writer, entry));
         if (found.isEmpty()) {
             return Optional.empty();
         }
-        Summary summary = found.get();
+        BackupSummary summary = found.get();
         Optional<SeriesId> series = summary.contents().series();
         series.ifPresent(id -> membersBySequence.put(entry.sequence(), new SeriesMarkName.Member(id, entry.id())));
         VerificationHistory checks = checks(entry.id());

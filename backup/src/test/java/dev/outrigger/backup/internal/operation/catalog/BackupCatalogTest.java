@@ -24,7 +24,9 @@ import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.ObjectVersionMap;
+import dev.outrigger.backup.internal.repository.BackupSummaries;
+import dev.outrigger.backup.internal.repository.BackupSummary;
+import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.retention.Retention;
@@ -49,6 +51,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -314,10 +317,14 @@ class BackupCatalogTest {
                 }
             }
         });
-        CatalogCache cache = new CatalogCache();
-        new BackupCatalog(location.context(), Optional.empty(), location.repository(damaging), cache)
-                .list(1, Optional.empty());
-        assertThat(cache.timestamp(ObjectVersionMap.Key.of(LOCATION, listed))).isEmpty();
+        BackupRepository repository = location.repository(damaging);
+
+        new BackupCatalog(location.context(), Optional.empty(), repository).list(1, Optional.empty());
+
+        assertThat(repository
+                        .summaries()
+                        .known(ManifestBatchReader.Entry.of(new BackupId("b1"), listed), VerificationHistory.NONE))
+                .isEqualTo(new BackupSummaries.Known(Optional.empty(), false, false));
     }
 
     @Test
@@ -335,7 +342,7 @@ class BackupCatalogTest {
         Optional<RetentionRule> rule = Optional.of(
                 new RetentionRule(TestLocation.RULE, 1, 0, Optional.empty(), Optional.empty(), Optional.empty()));
         BackupRepository repository = location.repository(location.store);
-        BackupCatalog catalog = new BackupCatalog(location.context(), rule, repository, new CatalogCache());
+        BackupCatalog catalog = new BackupCatalog(location.context(), rule, repository);
         Map<BackupId, String> listed = new HashMap<>();
         Optional<String> cursor = Optional.empty();
         do {
@@ -358,19 +365,33 @@ class BackupCatalogTest {
     void aRuleIsNotExplainedIfTheTablesWouldFillTheCache() throws Exception {
         location.backup("b1", "empty");
         location.backup("b2", "empty");
-        CatalogCache cache = new CatalogCache();
+        BackupRepository repository = location.repository(location.store);
         BackupCatalog catalog = new BackupCatalog(
                 location.context(),
                 Optional.of(new RetentionRule(
                         TestLocation.RULE, 1, 0, Optional.empty(), Optional.empty(), Optional.empty())),
-                location.repository(location.store),
-                cache);
+                repository);
         assertThat(catalog.retention(new BackupId("b2")).orElseThrow()).startsWith("stays: ");
-        ObjectVersionMap.Key older = ObjectVersionMap.Key.of(
-                LOCATION,
-                location.store.stat(new ObjectName(manifestName("b1"))).orElseThrow());
-        String longName = (char) 95 + "x".repeat(95);
-        cache.put(older, cache.find(older).orElseThrow().sharing(longName.repeat(42_000)));
+        ManifestBatchReader.Entry listed =
+                repository.listedManifests().list(List.of(new BackupId("b1"))).get(0);
+        BackupSummary older = repository
+                .summaries()
+                .cached(listed, VerificationHistory.NONE, BackupSummary.Detail.TABLES)
+                .orElseThrow();
+        List<TableName> many = IntStream.range(0, 42_000)
+                .mapToObj(number -> new TableName("x".repeat(90) + number))
+                .toList();
+        repository
+                .summaries()
+                .keep(new BackupSummary(
+                        older.version(),
+                        older.detail(),
+                        older.contents().withTables(many),
+                        older.sizes(),
+                        older.damagedTables(),
+                        older.storedAt(),
+                        older.lockedUntil(),
+                        true));
         assertThat(catalog.retention(new BackupId("b2")).orElseThrow()).startsWith("unknown: ");
     }
 
@@ -392,7 +413,7 @@ class BackupCatalogTest {
     }
 
     private BackupCatalog catalog(MemoryStore store) {
-        return new BackupCatalog(location.context(), Optional.empty(), location.repository(store), new CatalogCache());
+        return new BackupCatalog(location.context(), Optional.empty(), location.repository(store));
     }
 
     private MemoryStore failing(Predicate<String> names) {

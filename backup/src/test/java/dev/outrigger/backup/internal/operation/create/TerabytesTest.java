@@ -20,7 +20,6 @@ import dev.outrigger.backup.internal.operation.deletion.LocationCleanup;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
 import dev.outrigger.backup.internal.repository.pieces.PieceListReader;
-import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.spi.BackupSource;
@@ -161,9 +160,8 @@ class TerabytesTest {
         private List<BackupId> cleanUp() throws IOException {
             RetentionRule keepLast =
                     new RetentionRule(TestLocation.RULE, 1, 0, Optional.empty(), Optional.empty(), Optional.empty());
-            List<BackupId> expired = new BackupExpiration(
-                            context, repository, JobControl.NONE, new BackupSummaryCache())
-                    .run(Optional.of(keepLast));
+            List<BackupId> expired =
+                    new BackupExpiration(context, repository, JobControl.NONE).run(Optional.of(keepLast));
             new LocationCleanup(context, repository, TestLocation.jobs(), JobControl.NONE)
                     .run(Optional.empty(), expired, sweeps.routine(repository.location(), context.writer()));
             return expired;

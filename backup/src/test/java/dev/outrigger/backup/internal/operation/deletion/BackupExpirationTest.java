@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.store.MemoryStore;
@@ -45,8 +44,7 @@ class BackupExpirationTest {
     }
 
     private void expire(MemoryStore store) throws IOException {
-        new BackupExpiration(location.context(), location.repository(store), control, new BackupSummaryCache())
-                .run(Optional.of(KEEP_ONE));
+        new BackupExpiration(location.context(), location.repository(store), control).run(Optional.of(KEEP_ONE));
     }
 
     @Test
@@ -60,13 +58,10 @@ class BackupExpirationTest {
     @Test
     void aDryRunChangesNothingAndTellsWhatTheNextRunDeletes() throws Exception {
         List<StoredObject> before = location.allObjects();
-        BackupExpiration expiration = new BackupExpiration(
-                location.context(), location.repository(location.store), control, new BackupSummaryCache());
+        BackupExpiration expiration =
+                new BackupExpiration(location.context(), location.repository(location.store), control);
         List<BackupId> expired = new BackupExpiration(
-                        location.context(),
-                        location.repository(location.store).dryRun(),
-                        control,
-                        new BackupSummaryCache())
+                        location.context(), location.repository(location.store).dryRun(), control)
                 .run(Optional.of(KEEP_ONE));
         CleanupResult removed = location.dryCollection().run(Optional.empty(), expired, SweepReadPolicy.ALWAYS);
         assertThat(location.allObjects()).isEqualTo(before);

@@ -9,7 +9,6 @@ import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.MarkerName;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
-import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.MemoryStore.Operation;
@@ -63,7 +62,7 @@ class DamageDuringDeletionTest {
     }
 
     private void keep(int backups, MemoryStore store) throws IOException {
-        new BackupExpiration(location.context(), location.repository(store), control, new BackupSummaryCache())
+        new BackupExpiration(location.context(), location.repository(store), control)
                 .run(Optional.of(new RetentionRule(
                         TestLocation.RULE, backups, 0, Optional.empty(), Optional.empty(), Optional.empty())));
     }
@@ -95,8 +94,7 @@ class DamageDuringDeletionTest {
 
     @Test
     void aDeletionByWriterKeepsTheLastGoodCopy() throws Exception {
-        new BackupExpiration(
-                        location.context(), location.repository(withLateDamage()), control, new BackupSummaryCache())
+        new BackupExpiration(location.context(), location.repository(withLateDamage()), control)
                 .run(new BackupSelection(location.context().writer(), Optional.empty(), Optional.empty(), false));
         assertThat(location.listedIds()).contains("b2");
     }

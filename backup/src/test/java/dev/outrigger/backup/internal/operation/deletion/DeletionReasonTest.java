@@ -17,7 +17,6 @@ import dev.outrigger.backup.internal.format.manifest.TombstoneDetails;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.store.MemoryStore;
@@ -195,6 +194,6 @@ class DeletionReasonTest {
     }
 
     private BackupExpiration expiration(BackupRepository at) {
-        return new BackupExpiration(location.context(), at, JobControl.NONE, new BackupSummaryCache());
+        return new BackupExpiration(location.context(), at, JobControl.NONE);
     }
 }

@@ -6,7 +6,6 @@ import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import java.io.IOException;
@@ -63,7 +62,7 @@ class DryRunTest {
     }
 
     private CleanupResult collect(BackupRepository at) throws IOException {
-        List<BackupId> expired = new BackupExpiration(location.context(), at, JobControl.NONE, new BackupSummaryCache())
+        List<BackupId> expired = new BackupExpiration(location.context(), at, JobControl.NONE)
                 .run(Optional.of(new RetentionRule(
                         TestLocation.RULE, 1, 0, Optional.empty(), Optional.empty(), Optional.empty())));
         return new LocationCleanup(location.context(), at, TestLocation.jobs(), JobControl.NONE)

@@ -11,7 +11,6 @@ import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
-import dev.outrigger.backup.internal.operation.catalog.CatalogCache;
 import dev.outrigger.backup.internal.operation.deletion.BackupExpiration;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.MemoryStore;
@@ -156,17 +155,12 @@ class CalendarExpirationTest {
     }
 
     private List<String> expire(BackupPolicy policy, MemoryStore store) throws IOException {
-        return new BackupExpiration(
-                        location.context(),
-                        location.repository(store),
-                        new RecordingControl(),
-                        new BackupSummaryCache())
+        return new BackupExpiration(location.context(), location.repository(store), new RecordingControl())
                 .run(RetentionRule.of(policy)).stream().map(BackupId::value).toList();
     }
 
     private BackupCatalog catalog(BackupPolicy policy, MemoryStore store) {
-        return new BackupCatalog(
-                location.context(), RetentionRule.of(policy), location.repository(store), new CatalogCache());
+        return new BackupCatalog(location.context(), RetentionRule.of(policy), location.repository(store));
     }
 
     private static Map<String, String> listed(BackupCatalog catalog) throws Exception {

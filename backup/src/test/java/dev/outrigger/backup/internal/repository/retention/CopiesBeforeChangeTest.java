@@ -77,7 +77,7 @@ class CopiesBeforeChangeTest {
     }
 
     private List<BackupId> expire(BackupRepository through) throws IOException {
-        return new BackupExpiration(location.context(), through, control, new BackupSummaryCache())
+        return new BackupExpiration(location.context(), through, control)
                 .run(Optional.of(new RetentionRule(
                         TestLocation.RULE, 1, 0, Optional.empty(), Optional.empty(), Optional.empty())));
     }
@@ -246,7 +246,7 @@ class CopiesBeforeChangeTest {
     @Test
     void aDeletionByWriterLeavesTheEarlierBackup() throws Exception {
         find("b3", "b4");
-        new BackupExpiration(location.context(), repository, control, new BackupSummaryCache())
+        new BackupExpiration(location.context(), repository, control)
                 .run(new BackupSelection(WRITER, Optional.empty(), Optional.empty(), false));
         assertThat(location.listedIds()).containsExactly("b4", "b3");
         assertThat(control.messages()).contains("backup b3 stays: " + REASON);

@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.repository.TableSizes;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;

@@ -69,22 +69,14 @@ class KeepRecordTest {
     @Test
     void aDryRunRecordsNothing() throws Exception {
         new BackupExpiration(
-                        location.context(),
-                        location.repository(location.store).dryRun(),
-                        new RecordingControl(),
-                        new BackupSummaryCache())
+                        location.context(), location.repository(location.store).dryRun(), new RecordingControl())
                 .run(LAST);
 
         assertThat(location.names()).isEmpty();
     }
 
     private Object expire(BackupPolicy policy, MemoryStore store) throws IOException {
-        return new BackupExpiration(
-                        location.context(),
-                        location.repository(store),
-                        new RecordingControl(),
-                        new BackupSummaryCache())
-                .run(policy);
+        return new BackupExpiration(location.context(), location.repository(store), new RecordingControl()).run(policy);
     }
 
     /** Returns a store that lets others act before the first such operation. */

@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
+import dev.outrigger.backup.internal.repository.TableSizes;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep;
 import dev.outrigger.backup.spi.BackupPolicy;

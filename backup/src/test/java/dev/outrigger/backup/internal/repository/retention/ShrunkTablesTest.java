@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.repository.TableSizes;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.testing.Seeds;
 import java.time.Instant;
@@ -70,6 +71,11 @@ class ShrunkTablesTest {
     })
     void keeps(String sizes, String expected, String fact) {
         assertThat(String.join(" ", kept(ALL, backups(sizes)))).as(fact).isEqualTo(expected);
+    }
+
+    @Test
+    void aSizeIsNegligibleIfItHasShrunkFromAnyThatCounts() {
+        assertThat(TableSizes.NEGLIGIBLE_BYTES).isEqualTo(ShrunkTables.MIN_BYTES / ShrunkTables.FACTOR);
     }
 
     @Test

@@ -20,8 +20,8 @@ import dev.outrigger.backup.internal.operation.deletion.BackupExpiration;
 import dev.outrigger.backup.internal.operation.deletion.LocationCleanup;
 import dev.outrigger.backup.internal.operation.restore.DirectRestore;
 import dev.outrigger.backup.internal.operation.verify.VerifyAll;
+import dev.outrigger.backup.internal.repository.BackupCache;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.KnownTombstones;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.BackupSource;
@@ -90,7 +90,7 @@ class YearOfPiecesTest {
 
     private final Map<String, List<Integer>> numbersByBackup = new HashMap<>();
     private final SweepReadPolicy.History sweeps = new SweepReadPolicy.History();
-    private final KnownTombstones tombstones = new KnownTombstones(Duration.ZERO);
+    private final BackupCache tombstones = new BackupCache(Duration.ZERO);
     private final Traffic traffic = new Traffic();
     private TestLocation location;
     private BackupContext context;
@@ -183,8 +183,7 @@ class YearOfPiecesTest {
         now = TestLocation.START.plus(Duration.ofDays(day - 1L));
         replaceFiles(FILES * percent / 100);
         uploaded += backUp("day" + day);
-        BackupExpiration expiration =
-                new BackupExpiration(context, repository, JobControl.NONE, new BackupSummaryCache());
+        BackupExpiration expiration = new BackupExpiration(context, repository, JobControl.NONE);
         List<BackupId> expired = expiration.run(RetentionRule.of(POLICY));
         if (daily) {
             new LocationCleanup(context, repository.knowing(tombstones), TestLocation.jobs(), JobControl.NONE)

@@ -27,7 +27,6 @@ import dev.outrigger.backup.internal.operation.deletion.CleanupResult;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
-import dev.outrigger.backup.internal.repository.retention.BackupSummaryCache;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
@@ -311,11 +310,7 @@ class SeriesTest {
                         "node-1",
                         "b2")
                 .run();
-        new BackupExpiration(
-                        location.context(),
-                        location.repository(location.store),
-                        JobControl.NONE,
-                        new BackupSummaryCache())
+        new BackupExpiration(location.context(), location.repository(location.store), JobControl.NONE)
                 .run(Optional.of(new RetentionRule(
                         TestLocation.RULE, 1, 0, Optional.empty(), Optional.empty(), Optional.empty())));
 

@@ -1,4 +1,4 @@
-package dev.outrigger.backup.internal.repository.retention;
+package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
@@ -13,6 +13,9 @@ import java.util.stream.IntStream;
  * thousands of backups that share theirs. Immutable.
  */
 public final class TableSizes {
+
+    /** Below this, the exact size of a copy cannot decide whether its table has shrunk. */
+    public static final long NEGLIGIBLE_BYTES = 1024 * 1024 / 10;
 
     /** The sizes of a backup whose tables are all too small to matter. They count as 0. */
     public static final TableSizes NEGLIGIBLE = new TableSizes(new long[0]);
@@ -30,11 +33,13 @@ public final class TableSizes {
                 .toArray());
     }
 
-    static TableSizes of(long... bytes) {
-        return Arrays.stream(bytes).allMatch(ShrunkTables::isNegligible) ? NEGLIGIBLE : new TableSizes(bytes.clone());
+    public static TableSizes of(long... bytes) {
+        return Arrays.stream(bytes).allMatch(size -> size < NEGLIGIBLE_BYTES)
+                ? NEGLIGIBLE
+                : new TableSizes(bytes.clone());
     }
 
-    long bytes(int table) {
+    public long bytes(int table) {
         return bytes.length == 0 ? 0 : bytes[table];
     }
 
@@ -47,7 +52,7 @@ public final class TableSizes {
     }
 
     /** Returns roughly how many bytes of memory the sizes need. */
-    public int memory() {
+    int memory() {
         return Long.BYTES * bytes.length;
     }
 }

@@ -1,0 +1,210 @@
+package dev.outrigger.backup.internal.repository;
+
+import dev.outrigger.backup.internal.context.Interrupts;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.format.manifest.BackupContents;
+import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
+import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupSummary.Detail;
+import dev.outrigger.backup.internal.repository.ObjectVersionMap.Key;
+import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.backup.store.Location;
+import java.io.IOException;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What a process knows of the manifests and tombstones at all its locations. <b>An entry counts only if a new listing shows the version of its
+ * object, and the reader accepts the same signatures.</b> Both are part of the key, so a manifest that was deleted or put back is read again.
+ * Only damage can change a manifest without a new version, which is why readers {@linkplain #forget forget} the summaries now and then.
+ *
+ * <p>For each version, it has the timestamp of the backup, or the {@link Mark} of anything else. That is enough to skip tombstones, which stay
+ * for ever, and to find the backups of a page. It has a {@link BackupSummary} only of the backups that a reader has kept, and removes the least
+ * recently used of these first. Safe for use by many threads.
+ */
+public final class BackupCache {
+
+    private static final long MAX_BYTES =
+            Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 64);
+
+    /** The estimated memory of a summary without its tables, including the overhead of the cache. */
+    private static final int ENTRY_BYTES = 800;
+
+    private static final int RECIPIENT_BYTES = 110;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+    private static final List<Mark> MARKS = List.of(Mark.values());
+
+    /** The numbers before that of this time stand for the marks. */
+    private static final Instant EARLIEST = Instant.EPOCH.plusNanos(Long.MIN_VALUE + MARKS.size());
+
+    private static final Instant LATEST = Instant.EPOCH.plusNanos(Long.MAX_VALUE);
+
+    private final Duration patience;
+    private final long maxBytes;
+    private final ObjectVersionMap versions = new ObjectVersionMap();
+    private final Map<Key, CountDownLatch> beingRead = new ConcurrentHashMap<>();
+
+    // Guarded by this.
+    private final Map<Key, Kept> summaries = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Object, WeakReference<Object>> shared = new WeakHashMap<>();
+    private final TableMemory tables = new TableMemory();
+    private long entryBytes;
+
+    /** What is known of a version that has no timestamp. */
+    enum Mark {
+        UNKNOWN,
+        /** A manifest that is malformed or has a wrong signature. */
+        CORRUPT,
+        /** A tombstone that will be replaced, since it lists files or needs a new signature. */
+        PASSING_TOMBSTONE,
+        DELETED,
+        ABORTED
+    }
+
+    private record Kept(Location location, BackupSummary summary) {
+
+        int bytes() {
+            BackupContents contents = summary.contents();
+            return ENTRY_BYTES
+                    + RECIPIENT_BYTES * contents.recipients().keys().size()
+                    + contents.product().version().length();
+        }
+    }
+
+    /** @param patience how long a thread waits for another thread's read of the same tombstone, which may hang */
+    public BackupCache(Duration patience) {
+        this(patience, MAX_BYTES);
+    }
+
+    BackupCache(Duration patience, long maxBytes) {
+        this.patience = patience;
+        this.maxBytes = maxBytes;
+    }
+
+    Optional<Instant> timestamp(Key version) {
+        long number = versions.get(version).orElse(number(Mark.UNKNOWN));
+        return isMark(number) ? Optional.empty() : Optional.of(Instant.EPOCH.plusNanos(number));
+    }
+
+    void putTimestamp(Key version, Instant timestamp) {
+        // A timestamp that is wrong by centuries does not fit, so a list reads its manifest each time.
+        if (!timestamp.isBefore(EARLIEST) && !timestamp.isAfter(LATEST)) {
+            versions.put(version, timestamp.getEpochSecond() * NANOS_PER_SECOND + timestamp.getNano());
+        }
+    }
+
+    Mark mark(Key version) {
+        long number = versions.get(version).orElse(number(Mark.UNKNOWN));
+        return isMark(number) ? MARKS.get((int) (number - Long.MIN_VALUE)) : Mark.UNKNOWN;
+    }
+
+    /** Replaces all that is known of a version. */
+    synchronized void putMark(Key version, Mark mark) {
+        versions.put(version, number(mark));
+        Optional.ofNullable(summaries.remove(version)).ifPresent(this::release);
+    }
+
+    private static long number(Mark mark) {
+        return Long.MIN_VALUE + MARKS.indexOf(mark);
+    }
+
+    private static boolean isMark(long number) {
+        return number < Long.MIN_VALUE + MARKS.size();
+    }
+
+    synchronized Optional<BackupSummary> summary(Key version, Detail detail) {
+        return Optional.ofNullable(summaries.get(version))
+                .map(Kept::summary)
+                .filter(summary -> summary.detail().includes(detail));
+    }
+
+    /** Keeps a summary, unless the cache has one with more detail. */
+    synchronized void put(Location location, Key version, BackupSummary summary) {
+        Kept earlier = summaries.get(version);
+        if (earlier != null && !summary.detail().includes(earlier.summary().detail())) {
+            return;
+        }
+        Kept kept = new Kept(location, summary);
+        entryBytes += kept.bytes();
+        tables.add(summary);
+        Optional.ofNullable(summaries.put(version, kept)).ifPresent(this::release);
+        Iterator<Kept> oldest = summaries.values().iterator();
+        while (entryBytes + tables.bytes() > maxBytes) {
+            release(oldest.next());
+            oldest.remove();
+        }
+    }
+
+    /** Lets the next reader read the manifests of a writer again. */
+    public synchronized void forget(Location location, WriterName writer) {
+        for (Iterator<Kept> all = summaries.values().iterator(); all.hasNext(); ) {
+            Kept kept = all.next();
+            Optional<WriterName> own = kept.summary().contents().origin().map(BackupOrigin::writer);
+            if (kept.location().equals(location) && own.equals(Optional.of(writer))) {
+                release(kept);
+                all.remove();
+            }
+        }
+    }
+
+    /** Guarded by this. */
+    private void release(Kept kept) {
+        entryBytes -= kept.bytes();
+        tables.remove(kept.summary());
+    }
+
+    /**
+     * Returns an equal list of tables that shares its memory with those that are in use, cached or not. A thousand backups of a thousand tables
+     * would otherwise need a million names.
+     */
+    synchronized List<TableName> share(List<TableName> names) {
+        return intern(
+                shared.containsKey(names)
+                        ? names
+                        : names.stream().map(this::intern).toList());
+    }
+
+    /** Guarded by this. */
+    @SuppressWarnings("unchecked") // An equal value has the same type.
+    private <T> T intern(T value) {
+        WeakReference<Object> reference = shared.get(value);
+        Object known = reference == null ? null : reference.get();
+        if (known == null) {
+            shared.put(value, new WeakReference<>(value));
+            return value;
+        }
+        return (T) known;
+    }
+
+    /**
+     * Registers a read, or waits for the thread that already reads this version. At startup, the cleanup and the first listing run in parallel.
+     *
+     * @return what the caller must run after its read
+     */
+    Runnable awaitTurn(Key version) throws IOException {
+        CountDownLatch own = new CountDownLatch(1);
+        CountDownLatch other = beingRead.putIfAbsent(version, own);
+        try {
+            if (other != null
+                    && !StoreWaitTracker.current().call(() -> other.await(patience.toNanos(), TimeUnit.NANOSECONDS))) {
+                beingRead.remove(version, other); // Nobody else need wait for that request.
+            }
+        } catch (InterruptedException e) {
+            throw Interrupts.toIoException(e);
+        }
+        return () -> {
+            beingRead.remove(version, own);
+            own.countDown();
+        };
+    }
+}
