@@ -135,6 +135,7 @@ public final class Backups implements Extension, AutoCloseable {
     private final TaskQueue queue;
     private final boolean startedByHost;
     private final AtomicBoolean startCalled = new AtomicBoolean();
+    private final AtomicBoolean awaitsMigration = new AtomicBoolean();
     private final ReadinessGate jobsGate = ReadinessGate.closed("backup-jobs", "jobs are not accepted yet");
 
     /** Whether interrupted jobs are recovered and new jobs are accepted. */
@@ -495,16 +496,28 @@ public final class Backups implements Extension, AutoCloseable {
             restoreWait.awaitSearch();
         }
         if (startCalled.compareAndSet(false, true)) {
+            boolean isMigrated = migrate();
             topology.start();
-            schedule();
-            sidecarWait.begin();
-            queue.start();
-            started = true;
+            if (isMigrated) {
+                startJobs();
+            }
+            awaitsMigration.set(!isMigrated);
             jobsGate.open();
             if (startedByHost && topology.maySearchAtStart()) {
                 search.startIfDue(); // The next check is seconds away.
             }
         }
+    }
+
+    private boolean migrate() {
+        return jobStores.migration().finish(services);
+    }
+
+    private void startJobs() {
+        schedule();
+        sidecarWait.begin();
+        queue.start();
+        started = true;
     }
 
     /**
@@ -537,7 +550,9 @@ public final class Backups implements Extension, AutoCloseable {
         if (started || !startedByHost || waitGate.isPresent()) {
             search.startIfDue();
         }
-        if (started && !scheduled) {
+        if (awaitsMigration.get() && migrate() && awaitsMigration.compareAndSet(true, false)) {
+            startJobs();
+        } else if (started && !scheduled) {
             schedule();
         } else if (started) {
             scheduler.maintain();
@@ -593,6 +608,7 @@ public final class Backups implements Extension, AutoCloseable {
     }
 
     private void closeParts() {
+        awaitsMigration.set(false);
         closedTables.close();
         replacedTables.close();
         topology.close();

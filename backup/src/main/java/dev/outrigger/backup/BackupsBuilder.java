@@ -731,7 +731,8 @@ public final class BackupsBuilder {
         RequiredLibraries.check(roots, keys.needJagged());
         BackupsValidation.check(this);
         DirectoryOverlapCheck.reserve(this);
-        JobStateStores jobStores = JobStateStores.open(stateDirectory, plans, placement.isPresent(), clock.instant());
+        JobStateStores jobStores =
+                JobStateStores.open(stateDirectory, plans, policies, placement.isPresent(), clock.instant());
         try {
             ZstdNativeLibrary.load(stateDirectory);
             return new Backups(this, jobStores);

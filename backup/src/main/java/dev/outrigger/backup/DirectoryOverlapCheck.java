@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.format.encryption.KeyFile;
 import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.node.JobStateStores;
 import dev.outrigger.backup.internal.operation.replacement.LineageFile;
+import dev.outrigger.backup.internal.operation.replacement.LineageMigration;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
@@ -26,9 +27,8 @@ final class DirectoryOverlapCheck {
             for (Path directory : JobStateStores.directories(settings.stateDirectory)) {
                 layout.reserve("the state of backups", directory);
             }
-            for (String name : LineageFile.NAMES) {
-                layout.reserveFile(settings.stateDirectory.resolve(name));
-            }
+            layout.reserveFile(settings.stateDirectory.resolve(LineageFile.NAME));
+            new LineageMigration(settings.stateDirectory).oldFiles().forEach(layout::reserveFile);
             for (Location location : locations) {
                 if (location instanceof FileLocation file) {
                     layout.reserve("backups", file.directory());

@@ -73,7 +73,7 @@ final class JobServicesFactory {
             Supplier<AdminApi> adminApi) {
         Set<Location> locations = new LinkedHashSet<>(settings.policies.locations());
         locations.addAll(settings.roots);
-        LineageTracker tracker = LineageTracker.open(jobStores.lineage(), locations, settings.clock);
+        LineageTracker tracker = jobStores.migration().openLineage(jobStores.lineage(), locations, settings.clock);
         SharedLineage sharedLineage = new SharedLineage(
                 tracker, () -> created.get().otherMembers().ask(), settings.placement.map(any -> jobStores.plans()));
         BackupContext backup = backupContext(settings, adminApi, sharedLineage.ownership());

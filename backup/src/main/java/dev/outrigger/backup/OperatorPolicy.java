@@ -181,7 +181,7 @@ final class OperatorPolicy {
                 keepFor.over(code.keepFor()),
                 count(seriesLength, code.seriesLength()),
                 new PlannedTimes(
-                        zone.over(times.zone(), ZoneId.of("UTC")),
+                        zone.isSet ? zone.value.or(() -> Optional.of(ZoneId.of("UTC"))) : times.chosenZone(),
                         at.over(times.backups()),
                         verifyAt.over(times.verifications()),
                         proveAt.over(times.rehearsals()),

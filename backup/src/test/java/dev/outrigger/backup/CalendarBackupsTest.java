@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.node.JobStateStores;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.testing.LogCapture;
 import java.io.IOException;
@@ -252,7 +253,11 @@ class CalendarBackupsTest {
     void aRecordedRunOfEachVersionContinues(String payload, Instant following) throws Exception {
         Instant due = Instant.parse("2026-11-21T13:07:00Z");
         try (JobStateStores stores = JobStateStores.open(
-                        directory.resolve("ops"), Optional.empty(), false, host.node.clock.instant());
+                        directory.resolve("ops"),
+                        Optional.empty(),
+                        new ConfiguredPolicies(List.of()),
+                        false,
+                        host.node.clock.instant());
                 TaskQueue queue = TaskQueue.builder(stores.tasks())
                         .clocks(host.node.clock, host.node.clock)
                         .build()) {

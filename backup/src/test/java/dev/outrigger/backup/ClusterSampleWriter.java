@@ -89,7 +89,7 @@ final class ClusterSampleWriter {
         backUp();
         cluster.node("n3").close();
         restoreUntilItWaits();
-        assertThat(hasPlanWith("\"obstacles\"")).isFalse();
+        assertThat(hasPlanWith("\"obstacles\":[{")).isFalse();
     }
 
     @Test
@@ -103,7 +103,7 @@ final class ClusterSampleWriter {
             }
         });
         restoreUntilItWaits();
-        assertThat(hasPlanWith("\"obstacles\"")).isTrue();
+        assertThat(hasPlanWith("\"obstacles\":[{")).isTrue();
     }
 
     private void backUp() {

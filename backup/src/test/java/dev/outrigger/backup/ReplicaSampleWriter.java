@@ -112,7 +112,8 @@ final class ReplicaSampleWriter {
             }
         });
         members.requestRestore("lower");
-        Operator.soon().until(() -> hasEntryWith(members, "\"heartbeats\""));
+        Operator.soon()
+                .until(() -> hasEntryWith(members, "\"heartbeats\"") && !hasEntryWith(members, "\"heartbeats\":0"));
     }
 
     private static boolean hasEntryWith(ReplicaCluster members, String text) throws IOException {

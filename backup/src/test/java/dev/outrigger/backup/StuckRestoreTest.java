@@ -179,14 +179,14 @@ class StuckRestoreTest {
     }
 
     @Test
-    void aPlanThatAnEarlierReleaseHasLeftStuckIsCanceledAndStaysReadableForIt() throws IOException {
+    void aPlanThatAnEarlierReleaseHasLeftStuckIsCanceled() throws IOException {
         restore.backUpAndBreak("n3");
         String job = restore.begin();
         restore.cancel(job);
         restore.awaitEnd(job);
         PlanStore.StoredPlan stored = cluster.plans.read(plan().restore()).orElseThrow();
         String canceled = new String(stored.content(), UTF_8);
-        assertThat(canceled).contains(",\"phase\":\"canceled\"", "\"format_version\":2");
+        assertThat(canceled).contains(",\"phase\":\"canceled\"");
 
         byte[] earlier = canceled.replace(",\"phase\":\"canceled\"", "").getBytes(UTF_8);
         assertThat(cluster.plans.write(stored.restore(), stored.version(), earlier))

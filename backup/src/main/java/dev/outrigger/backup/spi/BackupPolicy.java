@@ -164,7 +164,7 @@ public record BackupPolicy(
      * <p>Default: UTC, whatever the zone of the machine.
      */
     public BackupPolicy timeZone(ZoneId zone) {
-        return with(draft -> draft.zone = zone);
+        return with(draft -> draft.zone = Optional.of(zone));
     }
 
     /**

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * The times at which the jobs of a {@link BackupPolicy} run. The setters of the policy create it. Immutable.
  *
- * @param zone the time zone of the schedules, and of daily, weekly, monthly and yearly retention
+ * @param chosenZone the time zone that the host or an operator has set
  * @param backups the times of backups, written as for {@link BackupPolicy#backupAt(String)}; empty if backups have an
  *     interval or no schedule
  * @param verifications the times of verifications, in the same format
@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param verifiesByDefault whether an incremental policy without a verification verifies its newest backup
  */
 public record PlannedTimes(
-        ZoneId zone,
+        Optional<ZoneId> chosenZone,
         Optional<String> backups,
         Optional<String> verifications,
         Optional<String> rehearsals,
@@ -30,11 +30,11 @@ public record PlannedTimes(
     private static final Duration MIN_LATEST_DELAY = Duration.ofMinutes(1);
 
     static final PlannedTimes NONE = new PlannedTimes(
-            ZoneId.of("UTC"), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), true);
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), true);
 
     /** @throws IllegalArgumentException if times are malformed, or the delay is below a minute */
     public PlannedTimes {
-        requireNonNull(zone, "zone");
+        requireNonNull(chosenZone, "zone");
         backups.ifPresent(CronExpression::parse);
         verifications.ifPresent(CronExpression::parse);
         rehearsals.ifPresent(CronExpression::parse);
@@ -42,5 +42,10 @@ public record PlannedTimes(
             throw new IllegalArgumentException(
                     "latest delay: " + latestDelay.get() + " (expected: >= " + MIN_LATEST_DELAY + ")");
         }
+    }
+
+    /** Returns the time zone of the schedules, and of daily, weekly, monthly and yearly retention. Default: UTC. */
+    public ZoneId zone() {
+        return chosenZone.orElseGet(() -> ZoneId.of("UTC"));
     }
 }

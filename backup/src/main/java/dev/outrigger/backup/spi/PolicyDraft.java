@@ -18,7 +18,7 @@ final class PolicyDraft {
     OptionalInt keepLast;
     Optional<Duration> keepFor;
     OptionalInt seriesLength;
-    ZoneId zone;
+    Optional<ZoneId> zone;
     Optional<String> backupTimes;
     Optional<String> verifyTimes;
     Optional<String> proveTimes;
@@ -40,7 +40,7 @@ final class PolicyDraft {
         keepLast = policy.keepLast();
         keepFor = policy.keepFor();
         seriesLength = policy.seriesLength();
-        zone = policy.times().zone();
+        zone = policy.times().chosenZone();
         backupTimes = policy.times().backups();
         verifyTimes = policy.times().verifications();
         proveTimes = policy.times().rehearsals();

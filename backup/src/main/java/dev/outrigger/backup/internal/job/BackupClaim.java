@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What restores must know of an unfinished backup: a document in the plan store, under a name that earlier versions ignore.
+ * What restores must know of an unfinished backup: a document in the plan store.
  *
  * @param version in the plan store
  * @param member the member that runs the job; empty on a single node
@@ -41,7 +41,7 @@ public record BackupClaim(
         Set<RestoreId> passed,
         State state) {
 
-    private static final String PREFIX = RestorePlan.SCHEDULE_PREFIX + "backup-";
+    private static final String PREFIX = RestorePlan.NO_PLAN_PREFIX + "backup-";
     private static final int FORMAT_VERSION = 1;
 
     /** A claim only moves forward through these states. */

@@ -35,7 +35,7 @@ public final class BackupClaims {
     }
 
     /** Stores a claim unless its job has a readable one, and tells whether it has done so. */
-    boolean create(BackupClaim claim) throws IOException {
+    public boolean create(BackupClaim claim) throws IOException {
         RestoreId name = BackupClaim.name(claim.job());
         Optional<PlanStore.StoredPlan> stored = store.read(name);
         long version = stored.map(PlanStore.StoredPlan::version).orElse(PlanStore.ABSENT);
@@ -50,7 +50,7 @@ public final class BackupClaims {
     }
 
     /** Changes a claim, unless it is gone or revoked. */
-    void update(TaskId job, UnaryOperator<BackupClaim> step) throws IOException {
+    public void update(TaskId job, UnaryOperator<BackupClaim> step) throws IOException {
         for (int tries = 0; tries < MAX_ATTEMPTS; tries++) {
             Optional<BackupClaim> claim = read(job).filter(found -> found.state() != BackupClaim.State.REVOKED);
             Optional<BackupClaim> next = claim.map(step);

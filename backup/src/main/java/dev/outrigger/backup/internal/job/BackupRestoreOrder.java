@@ -53,9 +53,6 @@ public final class BackupRestoreOrder {
     /** The jobs of this node whose claims are revoked, or will be when the plan store answers. */
     private final Set<TaskId> revoked = ConcurrentHashMap.newKeySet();
 
-    /** The backups that an earlier version has begun without a claim. They continue after the upgrade. */
-    private final Set<TaskId> inherited = ConcurrentHashMap.newKeySet();
-
     /** For each job, the restores in the first listing after its claim. Only the first counts, since a slower thread may see later restores. */
     private final Map<TaskId, Set<RestoreId>> firstSeen = new ConcurrentHashMap<>();
 
@@ -66,10 +63,6 @@ public final class BackupRestoreOrder {
         this.claims = new BackupClaims(store);
         this.progress = new RestoreProgress(queue::nanoTime);
         this.self = self;
-        unfinishedBackups()
-                .filter(job ->
-                        job.fencingToken() > 0 && BackupTask.JOB.inputOf(job).requester() == Requester.UNKNOWN)
-                .forEach(job -> inherited.add(job.id()));
         // What ends a pause early is not stored, so these jobs look for themselves.
         unfinishedBackups().filter(BackupRestoreOrder::isBehindRestore).forEach(job -> queue.resume(job.id()));
     }
@@ -120,7 +113,6 @@ public final class BackupRestoreOrder {
     }
 
     private void update(BackupClaim claim, List<RestorePlan> restores) throws IOException {
-        inherited.remove(claim.job());
         noteSeen(claim.job(), restores);
         Optional<Task> job = queue.find(claim.job());
         if (job.isEmpty() || job.get().state().isFinal()) {
@@ -162,9 +154,10 @@ public final class BackupRestoreOrder {
                 || queue.find(claim.job()).isPresent();
     }
 
-    private void claim(Task job) throws IOException {
+    /** Returns the claim of a backup that has not begun, and follows no restore. */
+    public BackupClaim newClaim(Task job) {
         BackupRequest request = BackupTask.JOB.inputOf(job);
-        BackupClaim claim = new BackupClaim(
+        return new BackupClaim(
                 job.id(),
                 PlanStore.ABSENT,
                 self.get(),
@@ -173,9 +166,10 @@ public final class BackupRestoreOrder {
                 Set.of(),
                 Set.of(),
                 State.QUEUED);
-        if (inherited.contains(job.id())) {
-            claims.create(claim.with(State.BEGUN));
-        } else if (claims.create(claim.behind(BackupClaim.ids(restores())))) {
+    }
+
+    private void claim(Task job) throws IOException {
+        if (claims.create(newClaim(job).behind(BackupClaim.ids(restores())))) {
             // A restore that has come meanwhile may have missed the claim.
             Set<RestoreId> earlier = noteSeen(job.id(), restores());
             claims.update(job.id(), stored -> stored.behind(earlier));

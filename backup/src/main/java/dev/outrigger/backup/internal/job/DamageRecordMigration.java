@@ -1,20 +1,25 @@
 package dev.outrigger.backup.internal.job;
 
 import dev.outrigger.backup.internal.context.BackupContext;
-import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
+import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
-import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.repository.BackupRepository;
+import dev.outrigger.backup.internal.repository.VerificationRecord;
+import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
 import dev.outrigger.task.Task;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -49,11 +54,22 @@ public final class DamageRecordMigration {
                 .sorted(Comparator.comparing(Task::updatedAt))
                 .forEach(job -> {
                     try {
-                        VerifyTask.readLegacyResult(job).ifPresent(results -> add(job, results));
+                        unstoredResults(job).ifPresent(results -> add(job, results));
                     } catch (RuntimeException e) {
                         LOG.warn("The result of {} cannot be read", job, e);
                     }
                 });
+    }
+
+    /** Reads the findings of a job from a release that did not store them at the location; empty for all other jobs. */
+    private static Optional<List<VerificationResult>> unstoredResults(Task job) {
+        return job.result()
+                .object()
+                .filter(json -> json.optionalBoolean("stored").isEmpty())
+                .map(json -> job.type().equals(VerifyTask.TYPE_OF_ALL) ? json.objects("damaged") : List.of(json))
+                .map(backups -> backups.stream()
+                        .map(json -> VerificationResult.read(json, new BackupId(json.string("backup_id"))))
+                        .toList());
     }
 
     private void add(Task job, List<VerificationResult> results) {
@@ -79,8 +95,7 @@ public final class DamageRecordMigration {
     /** A location that can only be read must still serve restores. So a failure is only logged, and the next use tries again. */
     private void store(Backup backup, Finding finding, BackupRepository repository) {
         try {
-            new BackupVerifier(context, repository, JobControl.NONE)
-                    .recordEarlierDamage(finding.result(), finding.time());
+            record(finding.result(), finding.time(), repository);
             findings.remove(backup);
         } catch (IOException | RuntimeException e) {
             if (logged.add(backup)) {
@@ -90,6 +105,25 @@ public final class DamageRecordMigration {
                         backup.location(),
                         e);
             }
+        }
+    }
+
+    /** Does nothing if a later result exists, or the id now belongs to another backup or to none. */
+    private void record(VerificationResult result, Instant foundAt, BackupRepository repository) throws IOException {
+        Optional<String> token;
+        try {
+            token = repository.manifests().backup(result.id()).map(Manifest::token);
+        } catch (BadManifestException e) {
+            return; // Each node sees for itself that the manifest is corrupt.
+        }
+        Instant second = foundAt.truncatedTo(ChronoUnit.SECONDS);
+        VerificationRecords records = repository.verifications();
+        if (token.isPresent()
+                && token.equals(result.token())
+                && records.of(result.id()).results().stream()
+                        .allMatch(name -> name.outcome() == Outcome.UNREADABLE
+                                || name.time().isBefore(second))) {
+            records.add(new VerificationRecord(foundAt, context.nodeId(), result), Outcome.DAMAGED, context.random());
         }
     }
 }

@@ -13,7 +13,6 @@ import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.text.Sentences;
@@ -54,17 +53,6 @@ public final class VerifyTask extends StoredBackupTask {
     public VerifyTask(JobServices services, TaskContext task, Consumer<Location> repair) {
         super(services, task);
         this.repair = repair;
-    }
-
-    /** Reads the findings of a job from a release that did not store them at the location; empty for all other jobs. */
-    static Optional<List<VerificationResult>> readLegacyResult(Task job) {
-        return job.result()
-                .object()
-                .filter(json -> json.optionalBoolean("stored").isEmpty())
-                .map(json -> job.type().equals(TYPE_OF_ALL) ? json.objects("damaged") : List.of(json))
-                .map(backups -> backups.stream()
-                        .map(json -> VerificationResult.read(json, new BackupId(json.string("backup_id"))))
-                        .toList());
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.operation.replacement.LineageFile;
 import dev.outrigger.backup.internal.operation.restore.FilePlanStore;
 import dev.outrigger.backup.internal.operation.restore.UnreadablePlanTracker;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogQueue;
@@ -25,9 +26,15 @@ import java.util.stream.Stream;
  *
  * @param plans stores the plans, in files or in a store of the host, which is not closed
  * @param lineage stores what the node knows of its data and its backups
+ * @param migration converts what earlier releases have stored
  * @param leftovers what cannot be removed from the state directory
  */
-public record JobStateStores(TaskStore tasks, UnreadablePlanTracker plans, LineageFile lineage, Leftovers leftovers)
+public record JobStateStores(
+        TaskStore tasks,
+        UnreadablePlanTracker plans,
+        LineageFile lineage,
+        StateMigration migration,
+        Leftovers leftovers)
         implements AutoCloseable {
 
     /** The directory for the parts of large uploads, below the state directory. */
@@ -40,12 +47,12 @@ public record JobStateStores(TaskStore tasks, UnreadablePlanTracker plans, Linea
 
     /** Returns the directories below the state directory. */
     public static List<Path> directories(Path state) {
-        return List.of(state.resolve(TASKS), state.resolve(PLANS), state.resolve(PARTS));
+        return List.of(state.resolve(TASKS), state.resolve(PLANS), state.resolve(PARTS), knownFiles(state));
     }
 
-    /** Returns the cache of known files. It lies among the parts, since older releases could take a new directory for a table. */
+    /** Returns the cache of known files. Hidden, so that it is not taken for a table if the state directory is beside the tables. */
     public static Path knownFiles(Path state) {
-        return state.resolve(PARTS).resolve("known-files");
+        return state.resolve(".known-files");
     }
 
     /**
@@ -56,14 +63,16 @@ public record JobStateStores(TaskStore tasks, UnreadablePlanTracker plans, Linea
      * @param now recorded if the directory is new
      * @throws IOException if a store cannot be opened, or another process uses it
      */
-    public static JobStateStores open(Path state, Optional<PlanStore> hostPlans, boolean isMember, Instant now)
+    public static JobStateStores open(
+            Path state, Optional<PlanStore> hostPlans, ConfiguredPolicies policies, boolean isMember, Instant now)
             throws IOException {
+        StateMigration migration = new StateMigration(state, policies);
         LineageFile lineage = new LineageFile(state, isMember);
         if (!isUsed(state.resolve(TASKS))) {
             // Before the store of tasks has its first file, so that a crash does not make a new directory look used.
             lineage.begin(now);
         }
-        FileTaskStore tasks = openTasks(state.resolve(TASKS));
+        FileTaskStore tasks = openTasks(state.resolve(TASKS), migration);
         try {
             PlanStore plans = hostPlans.isPresent() ? hostPlans.get() : FilePlanStore.open(state.resolve(PLANS));
             Leftovers leftovers = new Leftovers();
@@ -71,8 +80,9 @@ public record JobStateStores(TaskStore tasks, UnreadablePlanTracker plans, Linea
             if (plans instanceof FilePlanStore files) {
                 leftovers.include(() -> List.of(files.leftovers()));
             }
+            migration.moveKnownFiles(leftovers);
             removeTemporaryFiles(state.resolve(PARTS), leftovers);
-            return new JobStateStores(tasks, new UnreadablePlanTracker(plans), lineage, leftovers);
+            return new JobStateStores(tasks, new UnreadablePlanTracker(plans), lineage, migration, leftovers);
         } catch (IOException | RuntimeException e) {
             tasks.close();
             throw e;
@@ -102,9 +112,9 @@ public record JobStateStores(TaskStore tasks, UnreadablePlanTracker plans, Linea
     }
 
     /** Converts a failure to an {@link IOException}, because the host cannot catch an exception from a package that is not exported. */
-    private static FileTaskStore openTasks(Path directory) throws IOException {
+    private static FileTaskStore openTasks(Path directory, StateMigration migration) throws IOException {
         try {
-            return FileTaskStore.open(directory);
+            return FileTaskStore.open(directory, migration::payload);
         } catch (TaskStoreException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -78,11 +78,16 @@ class UnfinishedJobsTextTest {
                         "backup waits until 2026-11-21 12:00:10 UTC (the store does not answer); restore waits until 2100-01-01 03:00:00 UTC; ");
     }
 
+    private static String run(String kind) {
+        return """
+                {"version":2,"job":"%s s3://bucket/kv","schedule":"","after":"2100-01-01T00:00:00Z","planned_at":"2100-01-01T03:00:00Z"}""".formatted(kind);
+    }
+
     @Test
     void aScheduledJobIsNamedByWhatItWillDo() {
         Instant due = Instant.parse("2100-01-01T03:00:00Z");
-        jobs.queue().enqueue(TaskRequest.of("schedule", "backup s3://bucket/kv").due(due));
-        jobs.queue().enqueue(TaskRequest.of("schedule", "prove s3://bucket/kv").due(due.plusSeconds(60)));
+        jobs.queue().enqueue(TaskRequest.of("schedule", run("backup")).due(due));
+        jobs.queue().enqueue(TaskRequest.of("schedule", run("prove")).due(due.plusSeconds(60)));
         assertThat(line())
                 .isEqualTo("next backup waits until 2100-01-01 03:00:00 UTC; "
                         + "next test restore waits until 2100-01-01 03:01:00 UTC");

@@ -28,10 +28,7 @@ public final class LockCodec {
 
     private static final String TABLES = "tables";
 
-    /**
-     * Replaces {@code tables} in the lock of an encrypted or incremental backup, since locks have no version number. Earlier releases cannot read
-     * such a lock, so they write nothing for its backup, and leave it alone.
-     */
+    /** What 0.3.0 to 0.7.0 have written in place of {@code tables} for an encrypted or incremental backup. */
     private static final String TABLES_V2 = "tables_v2";
 
     private final ManifestSigner signer;
@@ -69,9 +66,6 @@ public final class LockCodec {
     }
 
     private static byte[] document(BackupLockRecord lock) {
-        boolean isSecondFormat = lock.recipients().encrypt()
-                || lock.series().isPresent()
-                || lock.tables().stream().anyMatch(table -> table.encrypted() || table.pieces());
         return JsonWriter.object(json -> {
             json.field("token", lock.token())
                     .field("node_id", lock.nodeId())
@@ -81,7 +75,7 @@ public final class LockCodec {
                     .field("sequence", lock.sequence());
             lock.recipients().write(json);
             lock.series().ifPresent(series -> series.write(json));
-            json.objects(isSecondFormat ? TABLES_V2 : TABLES, lock.tables(), LockCodec::write)
+            json.objects(TABLES, lock.tables(), LockCodec::write)
                     .objects("written", lock.completed(), (fields, table) -> TableEntryCodec.write(fields, "", table));
         });
     }

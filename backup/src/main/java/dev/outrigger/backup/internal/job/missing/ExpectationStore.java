@@ -25,7 +25,7 @@ final class ExpectationStore {
     /** Hidden, so that it is not taken for data of the host if the state directory is beside the tables. */
     private static final String FILE = ".expected.json";
 
-    private static final RestoreId SHARED = new RestoreId(RestorePlan.SCHEDULE_PREFIX + "expected");
+    private static final RestoreId SHARED = new RestoreId(RestorePlan.NO_PLAN_PREFIX + "expected");
 
     private final Path file;
     private final Optional<PlanStore> plans;

@@ -7,11 +7,13 @@ import dev.outrigger.backup.internal.job.queue.TaskStoreException.Reason;
 import dev.outrigger.backup.store.file.DiskErrors;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
+import dev.outrigger.task.TaskRequest;
 import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Stores tasks in a local directory, for one process at a time: each as a file {@code {id}.json} that {@link TaskCodec} writes. {@link
@@ -20,9 +22,6 @@ import java.util.Optional;
  * <p>Safe for use by any thread. A change takes as long as a forced write to the disk.
  */
 public final class FileTaskStore implements TaskStore {
-
-    private static final DocumentStore.Format<Task> FORMAT =
-            new DocumentStore.Format<>("task store", ".json", Task::version, TaskCodec::encode, FileTaskStore::decode);
 
     private final Path directory;
     private final DocumentStore<Task> tasks;
@@ -38,8 +37,15 @@ public final class FileTaskStore implements TaskStore {
      * @throws TaskStoreException if another process uses it ({@link Reason#LOCKED}), or it cannot be read or written
      */
     public static FileTaskStore open(Path directory) {
+        return open(directory, Task::payload);
+    }
+
+    /** @param payload returns the payload of a stored task in today's layout */
+    public static FileTaskStore open(Path directory, Function<Task, String> payload) {
+        DocumentStore.Format<Task> format = new DocumentStore.Format<>(
+                "task store", ".json", Task::version, TaskCodec::encode, (id, content) -> decode(id, content, payload));
         try {
-            return new FileTaskStore(directory, DocumentStore.open(directory, FORMAT));
+            return new FileTaskStore(directory, DocumentStore.open(directory, format));
         } catch (DocumentStore.LockedException e) {
             throw new TaskStoreException(Reason.LOCKED, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
@@ -48,12 +54,15 @@ public final class FileTaskStore implements TaskStore {
         }
     }
 
-    private static Task decode(String id, byte[] content) {
+    private static Task decode(String id, byte[] content, Function<Task, String> payload) {
         Task task = TaskCodec.decode(content);
         if (!task.id().value().equals(id)) {
             throw new IllegalArgumentException("task record: its id is not the name of its file");
         }
-        return task;
+        TaskBuilder today = TaskBuilder.of(task);
+        TaskRequest old = task.request();
+        today.request = new TaskRequest(old.type(), payload.apply(task), old.priority(), old.maxAttempts(), old.due());
+        return today.build();
     }
 
     @Override

@@ -134,7 +134,8 @@ public class BackupScheduler implements TaskHandler {
     public void scheduleRepair(Location location) {
         ScheduledJob job = new ScheduledJob(ScheduledJob.Kind.REPAIR, location);
         if (timing(job).isPresent() && planner.waiting(job).isEmpty()) {
-            queue.enqueue(TaskRequest.of(TYPE, job.encode()));
+            Instant now = clock.instant();
+            queue.enqueue(TaskRequest.of(TYPE, new PlannedRun(job, "", now, now).encode()));
         }
     }
 

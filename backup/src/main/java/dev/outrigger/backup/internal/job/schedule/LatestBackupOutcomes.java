@@ -60,7 +60,7 @@ public final class LatestBackupOutcomes {
     public static final CheckOptions OPTIONS = CheckOptions.readiness().nonCritical();
 
     private static final Log LOG = Log.of("outrigger.backup");
-    private static final RestoreId REGISTER = new RestoreId(RestorePlan.SCHEDULE_PREFIX + "latest-backups");
+    private static final RestoreId REGISTER = new RestoreId(RestorePlan.NO_PLAN_PREFIX + "latest-backups");
     private static final int REGISTER_VERSION = 1;
     private static final String UNSCHEDULED = "unscheduled";
     /** In the register only: the last complete backup of all tables. */

@@ -12,13 +12,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The payload of a task of the schedule. Version 1 is only the text of the {@link ScheduledJob}, and version 2 is:
+ * The payload of a task of the schedule. It is stored as:
  *
  * <pre>
  *   {"version":2,"job":"backup s3://bucket/kv","schedule":"at 02:00 (UTC) + 10m","after":"…","planned_at":"…"}
  * </pre>
  *
- * @param schedule the {@linkplain JobTimetable#signature signature} of the schedule that has planned the run; empty in version 1
+ * @param schedule the {@linkplain JobTimetable#signature signature} of the schedule that has planned the run; empty if none has
  * @param after the planned time of the run before, or the time at which the schedule has begun
  * @param planned the time of this run, without its random delay
  */
@@ -28,11 +28,6 @@ record PlannedRun(ScheduledJob job, String schedule, Instant after, Instant plan
 
     /** Returns the run of a task; empty if its payload is malformed, or of a later version. */
     static Optional<PlannedRun> of(Task task) {
-        if (!task.payload().startsWith("{")) {
-            return ScheduledJob.decode(task.payload())
-                    .map(job -> new PlannedRun(
-                            job, "", task.createdAt(), task.request().due().orElse(task.createdAt())));
-        }
         try {
             JsonObject json = JsonReader.object(task.payload().getBytes(UTF_8));
             return ScheduledJob.decode(json.string("job"))

@@ -8,7 +8,6 @@ import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskState;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Map;
@@ -80,7 +79,7 @@ final class RunPlanner {
         if (BackupScheduler.isFarAhead(run.after(), run.job(), now)) {
             queue.enqueue(request(run.job(), timing, now, now));
             cancel(task);
-        } else if (!isPlannedBy(timing, run)) {
+        } else if (!run.schedule().equals(timing.signature())) {
             plan(run.job(), timing, run.after(), firstAfterChange(run, schedule, now));
             cancel(task);
         } else if (schedule.followsWallClock()) {
@@ -97,16 +96,6 @@ final class RunPlanner {
         // A shorter interval must not postpone the run that was recorded.
         Instant fromNow = schedule.next(now);
         return schedule.followsWallClock() || fromNow.isBefore(old.planned()) ? fromNow : old.planned();
-    }
-
-    /** A record of version 1 does not name its schedule, which was an interval. It fits if it is due one interval after it was made. */
-    private static boolean isPlannedBy(JobTimetable timing, PlannedRun run) {
-        if (!run.schedule().isEmpty() || timing.schedule().followsWallClock()) {
-            return run.schedule().equals(timing.signature());
-        }
-        Duration delay = Duration.between(timing.schedule().next(run.after()), run.planned());
-        return delay.compareTo(timing.jitter()) <= 0
-                && delay.compareTo(BackupScheduler.MAX_CLOCK_DIFFERENCE.negated()) >= 0;
     }
 
     /** @param skipsCanceled whether to skip the planned time of a canceled run; false after a pause, so that the run is planned again */

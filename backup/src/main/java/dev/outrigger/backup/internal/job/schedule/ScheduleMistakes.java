@@ -39,7 +39,7 @@ final class ScheduleMistakes {
                 .ifPresent(interval -> warnings.add(minutesForMonths(interval.toMinutes())));
         warnings.addAll(mistakes("backup-verify-at", times.verifications(), inCode("verifyEvery")));
         warnings.addAll(mistakes("backup-prove-at", times.rehearsals(), inCode("proveEvery")));
-        if (hasDefaultZone(policy) && differsFromUtc(machine, now)) {
+        if (times.chosenZone().isEmpty() && differsFromUtc(machine, now)) {
             zoneWarning(policy, machine).ifPresent(warnings::add);
         }
         return List.copyOf(warnings);
@@ -63,16 +63,6 @@ final class ScheduleMistakes {
         return "The interval " + count + "m (backup-every) means " + DurationText.count(count, "minute") + ". For "
                 + DurationText.count(count, "month") + ", set backup-at to '0 0 1 " + (count == 12 ? "1" : step)
                 + " *' instead. If you do mean minutes, set it to '" + step + " * * * *'.";
-    }
-
-    /**
-     * Compares by identity, because a UTC zone that the host or an operator has chosen equals the default, but is another object. The policy is a
-     * public record, so it cannot get a component that tells them apart.
-     */
-    @SuppressWarnings("ReferenceEquality")
-    private static boolean hasDefaultZone(BackupPolicy policy) {
-        return policy.times().zone()
-                == BackupPolicy.at(policy.location()).times().zone();
     }
 
     /** Looks a year ahead, since London differs only in summer. */

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 final class SharedDeadlines {
 
-    private static final RestoreId REGISTER = new RestoreId(RestorePlan.SCHEDULE_PREFIX + "deadlines");
+    private static final RestoreId REGISTER = new RestoreId(RestorePlan.NO_PLAN_PREFIX + "deadlines");
 
     /** After its start, a member waits this long for what the others know. Then it judges alone. */
     static final Duration PATIENCE = Duration.ofMinutes(5);

@@ -25,7 +25,7 @@ public record StoredRunClaim(Instant planned, String member, String task, boolea
     private static final int NAME_DIGITS = 32;
 
     public static RestoreId nameOf(ScheduledJob job) {
-        return new RestoreId(RestorePlan.SCHEDULE_PREFIX
+        return new RestoreId(RestorePlan.NO_PLAN_PREFIX
                 + Sha256.of(job.encode().getBytes(UTF_8)).hex().substring(0, NAME_DIGITS));
     }
 

@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param token by which the writer recognizes its own lock and manifest
  * @param requestedAt the date of the backup: when it was requested, or when it began after a restore had held it up
  * @param rule that may delete the backup; empty if only an operator may
- * @param isBehindRestore whether a restore has held the backup up, and it has not begun since. Earlier versions ignore it
+ * @param isBehindRestore whether a restore has held the backup up, and it has not begun since
  */
 public record BackupRequest(
         BackupId id,
@@ -35,9 +35,7 @@ public record BackupRequest(
     /** Who has asked for the backup. */
     public enum Requester {
         OPERATOR,
-        SCHEDULE,
-        /** An earlier version has recorded the request. */
-        UNKNOWN
+        SCHEDULE
     }
 
     /** Creates a new request. */
@@ -72,11 +70,9 @@ public record BackupRequest(
                     .strings(
                             "table_names", tables.stream().map(TableName::value).toList())
                     .field("token", token)
-                    .field("ordered_at", requestedAt);
-            if (requester != Requester.UNKNOWN) {
-                json.field("scheduled", requester == Requester.SCHEDULE);
-            }
-            json.field("rule", rule.map(RuleName::value).orElse(null));
+                    .field("ordered_at", requestedAt)
+                    .field("scheduled", requester == Requester.SCHEDULE)
+                    .field("rule", rule.map(RuleName::value).orElse(null));
             if (isBehindRestore) {
                 json.field("behind_restore", true);
             }
@@ -99,9 +95,7 @@ public record BackupRequest(
                 json.string("token"),
                 Instant.parse(json.string("ordered_at")),
                 json.optionalString("rule").map(RuleName::new),
-                json.optionalBoolean("scheduled")
-                        .map(scheduled -> scheduled ? Requester.SCHEDULE : Requester.OPERATOR)
-                        .orElse(Requester.UNKNOWN),
+                json.optionalBoolean("scheduled").orElse(false) ? Requester.SCHEDULE : Requester.OPERATOR,
                 json.optionalBoolean("behind_restore").orElse(false));
     }
 }

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
-import dev.outrigger.backup.store.Location;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.log.Log;
@@ -9,25 +8,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Stores the {@link LineageState} in the state directory. After the start, only {@link LineageTracker} uses it, under its lock. */
 public final class LineageFile {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    static final String NAME = ".lineage.json";
+    public static final String NAME = ".lineage.json";
     static final int FORMAT_VERSION = 2;
-
-    /** This file, and those that stay beside it until their migration. */
-    public static final List<String> NAMES =
-            List.of(NAME, LineageMigration.NEW_DATA, LineageMigration.TOOL_RESTORES, LineageMigration.WAIT);
 
     private final Path directory;
     private final boolean isMember;
-    private final LineageMigration migration;
     private Optional<LineageState> ofNewDirectory = Optional.empty();
 
     /** What the file is known to contain. */
@@ -37,7 +29,6 @@ public final class LineageFile {
     public LineageFile(Path directory, boolean isMember) {
         this.directory = directory;
         this.isMember = isMember;
-        this.migration = new LineageMigration(directory);
     }
 
     /** Begins the state of a new directory, whatever files are left in it. If it is full, a later change writes the file. */
@@ -56,9 +47,13 @@ public final class LineageFile {
         }
     }
 
-    /** Reads what any release has stored. Changes no file, so it works on a full disk. */
-    LineageState read(Set<Location> locations, Instant now) {
-        return ofNewDirectory.orElseGet(() -> migration.read(locations, isMember, now));
+    boolean isMember() {
+        return isMember;
+    }
+
+    /** Returns empty unless this process has {@linkplain #begin begun} the state. */
+    Optional<LineageState> ofNewDirectory() {
+        return ofNewDirectory;
     }
 
     /** Stores a state, unless that is done. */
@@ -66,9 +61,6 @@ public final class LineageFile {
         byte[] content = JsonWriter.object(json -> state.write(json.field("format_version", FORMAT_VERSION)));
         if (!Arrays.equals(content, stored)) {
             DurableFile.commit(directory.resolve(NAME), content);
-            if (stored.length == 0) {
-                migration.removeOldFiles();
-            }
             stored = content;
         }
     }

@@ -17,27 +17,30 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Reads the {@link LineageState} of any release. Up to 0.7.0, version 1 of the {@link LineageFile} had only a part of it, and three more files
+ * The part of the migration of a state directory that reads the {@link LineageState} of any release. Up to 0.7.0, version 1 of the {@link LineageFile} had only a part of it, and three more files
  * had the rest. Each of the four may be missing.
- *
- * <p>One atomic write replaces version 1, and the other files go only after it. Beside a later version they mean nothing, so a crash at any step
- * loses nothing.
  */
-record LineageMigration(Path directory) {
+public record LineageMigration(Path directory) {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    static final String NEW_DATA = "replacement.json";
-    static final String TOOL_RESTORES = "tool-restores.json";
-    static final String WAIT = "restore-wait.json";
+    private static final String NEW_DATA = "replacement.json";
+    private static final String TOOL_RESTORES = "tool-restores.json";
+    private static final String WAIT = "restore-wait.json";
 
     private interface Parser<T> {
         T parse(JsonObject json) throws IOException;
     }
 
-    LineageState read(Set<Location> locations, boolean isMember, Instant now) {
+    /** Changes no file, so it works on a full disk. */
+    public LineageState read(LineageFile file, Set<Location> locations, Instant now) {
+        return file.ofNewDirectory().orElseGet(() -> read(locations, file.isMember(), now));
+    }
+
+    private LineageState read(Set<Location> locations, boolean isMember, Instant now) {
         Optional<LineageState> stored = parse(LineageFile.NAME, LineageFile.FORMAT_VERSION, json -> {
             LineageState state = LineageState.read(json);
             if (json.longValue("format_version") == LineageFile.FORMAT_VERSION) {
@@ -127,14 +130,8 @@ record LineageMigration(Path directory) {
         }
     }
 
-    /** Called once the present version is durable. */
-    void removeOldFiles() {
-        for (String name : List.of(NEW_DATA, TOOL_RESTORES, WAIT)) {
-            try {
-                Files.deleteIfExists(directory.resolve(name));
-            } catch (IOException e) {
-                LOG.debug("{} is no longer used, and the next start tries again to remove it", name, e);
-            }
-        }
+    /** Returns the files that mean nothing beside today's version of the {@link LineageFile}. */
+    public List<Path> oldFiles() {
+        return Stream.of(NEW_DATA, TOOL_RESTORES, WAIT).map(directory::resolve).toList();
     }
 }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param recordedRestores the oldest first. No table is in two of them
  * @param newMember present while this member of a cluster does not know whether its shards have survived
  */
-record LineageState(
+public record LineageState(
         Lineage lineage,
         Optional<NewData> newData,
         Set<TableName> filled,
@@ -38,7 +38,7 @@ record LineageState(
         Optional<NewMember> newMember,
         ToolRestoreState tool) {
 
-    LineageState {
+    public LineageState {
         filled = Set.copyOf(filled);
         noticeCauses = Collections.unmodifiableMap(new LinkedHashMap<>(noticeCauses));
         adoptions = Collections.unmodifiableMap(new LinkedHashMap<>(adoptions));

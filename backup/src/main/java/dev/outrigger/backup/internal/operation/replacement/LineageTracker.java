@@ -62,9 +62,10 @@ public final class LineageTracker implements BackupOwnership {
         this.state = state;
     }
 
-    /** Reads what earlier processes have stored, and forgets what concerns only locations that the node no longer has. */
-    public static LineageTracker open(LineageFile file, Set<Location> locations, InstantSource clock) {
-        LineageTracker tracker = new LineageTracker(file, locations, clock, file.read(locations, clock.instant()));
+    /** Continues from what earlier processes have stored, and forgets what concerns only locations that the node no longer has. */
+    public static LineageTracker open(
+            LineageFile file, LineageState stored, Set<Location> locations, InstantSource clock) {
+        LineageTracker tracker = new LineageTracker(file, locations, clock, stored);
         tracker.change(now -> now.withoutNoticeCauses(location -> !locations.contains(location))
                 .withoutAdoptions(adoption -> !locations.contains(adoption.location())));
         return tracker;

@@ -28,7 +28,7 @@ public final class SharedLineage {
     private static final Log LOG = Log.of("outrigger.backup");
 
     /** Members of all releases know that a name with this prefix is no plan. */
-    private static final RestoreId NAME = new RestoreId(RestorePlan.SCHEDULE_PREFIX + "lineage");
+    private static final RestoreId NAME = new RestoreId(RestorePlan.NO_PLAN_PREFIX + "lineage");
 
     private static final int FORMAT_VERSION = 1;
     private static final int MAX_ATTEMPTS = 10;

@@ -82,13 +82,13 @@ public final class MemberRestore {
 
     /** A step for a table that is not live. */
     @FunctionalInterface
-    private interface Step {
+    interface Step {
 
         void run() throws Exception;
     }
 
     /** @param what says which step has failed, for an exception whose own message clients may not read */
-    private void runOrFail(Staging key, String what, Step step) throws IOException {
+    void runOrFail(Staging key, String what, Step step) throws IOException {
         try {
             step.run();
         } catch (UnreadableBackupFileException e) {
@@ -191,8 +191,7 @@ public final class MemberRestore {
             throw e;
         }
         control.awaitSlot();
-        requireNoExistingTable(
-                plan, table); // A member of an earlier version sets the table live without another check.
+        requireNoExistingTable(plan, table); // It may have appeared during the download.
         control.throwIfStopped();
         plans.update(key.restore(), current -> current.with(key.table(), planned -> planned.withStaged(self, local)));
     }
@@ -217,22 +216,6 @@ public final class MemberRestore {
     /** Names the class of the host's exception. Its message may hold secrets, so only the log has that. */
     private static String explain(String what, Exception ofHost) {
         return TableException.explain(what + " (" + ofHost.getClass().getSimpleName() + ")", ofHost);
-    }
-
-    /** Copies the shards of a table from the manifest to a plan that lacks them. Otherwise those that are staged would count as all. */
-    void addShards(RestorePlan plan, PlannedTable table) throws IOException {
-        recordCommitted(plan, table); // Then the backup is not needed any more.
-        runOrFail(
-                new Staging(plan.restore(), table.target()),
-                "Cannot list the shards of table " + table.source(),
-                () -> {
-                    try (BackupRepository repository = repositories.open(plan.location())) {
-                        ManifestTable source = source(plan, table, repository);
-                        plans.update(
-                                plan.restore(),
-                                current -> current.with(table.target(), next -> next.withShardsOf(source)));
-                    }
-                });
     }
 
     /** Removes lost shards from the plan. Tells whether the table is still being staged. */
@@ -273,7 +256,7 @@ public final class MemberRestore {
         }
     }
 
-    private ManifestTable source(RestorePlan plan, PlannedTable table, BackupRepository repository)
+    ManifestTable source(RestorePlan plan, PlannedTable table, BackupRepository repository)
             throws IOException, BadManifestException {
         return RestoreSource.manifest(plan, repository)
                 .table(table.source())

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.operation.restore;
 
-import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
 import java.util.Collections;
@@ -19,9 +18,9 @@ import java.util.function.Predicate;
  * @param target the name of the table after the restore
  * @param state of the table, the same for all members
  * @param error why the table failed, or is skipped for another reason than that it existed at the request; for people
- * @param shards the ids of all shards; none in plans of the first layout, until the restore continues
- * @param bytes the length of all shards after unpacking; 0 in plans of earlier versions
- * @param wasMissing whether a member has lacked the table while it could not serve. Earlier versions ignore and drop it
+ * @param shards the ids of all shards
+ * @param bytes the length of all shards after unpacking
+ * @param wasMissing whether a member has lacked the table while it could not serve
  * @param isCopy whether the table gets a new name that no table had at the request, so that it changes no live data
  * @param members the progress of each member that has started
  */
@@ -55,12 +54,6 @@ public record PlannedTable(
         return state.isSettled()
                 ? this
                 : new PlannedTable(source, target, next, error, shards, bytes, wasMissing, isCopy, members);
-    }
-
-    /** Returns a copy with the shards and the size that the backup has. */
-    PlannedTable withShardsOf(ManifestTable backup) {
-        return new PlannedTable(
-                source, target, state, error, backup.shardIds(), backup.rawBytes(), wasMissing, isCopy, members);
     }
 
     PlannedTable markedMissing() {

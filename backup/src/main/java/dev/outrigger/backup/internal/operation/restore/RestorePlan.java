@@ -21,12 +21,12 @@ import java.util.stream.Stream;
  *
  * @param location of the backup, in canonical form
  * @param token of the backup's writer; another backup with the same id has another token
- * @param mode what happens to existing tables. An earlier version turns {@code SKIP_IF_EXISTS} into {@code FAIL_IF_EXISTS}, which keeps them too
+ * @param mode what happens to existing tables
  * @param coordinator the member that received the request, and reports the outcome
  * @param phase of the plan as a whole
  * @param tables in the requested order
- * @param obstacles why members cannot do their part at the moment, for people. Members of earlier versions ignore and drop them
- * @param heartbeats grows while members download, so that the others see progress within a large shard. Earlier versions ignore and drop it
+ * @param obstacles why members cannot do their part at the moment, for people
+ * @param heartbeats grows while members download, so that the others see progress within a large shard
  * @param predecessors the canceled restores from which this one takes tables over
  */
 public record RestorePlan(
@@ -42,8 +42,8 @@ public record RestorePlan(
         long heartbeats,
         Set<RestoreId> predecessors) {
 
-    /** The prefix of documents in the plan store that are not plans. The schedule of a cluster and the claims of backups have it. */
-    public static final String SCHEDULE_PREFIX = "clock-";
+    /** The prefix of all entries of the plan store that are not plans. It is part of their stored names. */
+    public static final String NO_PLAN_PREFIX = "clock-";
 
     /** The size limit of a stored plan. */
     public static final int MAX_BYTES = 16 * 1024 * 1024;
@@ -73,7 +73,7 @@ public record RestorePlan(
 
     /** Tells whether a document in the plan store is the plan of a restore. */
     public static boolean isPlan(RestoreId name) {
-        return !name.value().startsWith(SCHEDULE_PREFIX);
+        return !name.value().startsWith(NO_PLAN_PREFIX);
     }
 
     /** Tells whether existing tables may be replaced. */

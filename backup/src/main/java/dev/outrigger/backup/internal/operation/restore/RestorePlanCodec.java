@@ -19,63 +19,37 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Writes and reads the stored form of a {@link RestorePlan}. A plan has the lowest version that can express it. */
+/** Writes the stored form of a {@link RestorePlan}, and reads that of any release, since a host's plan store cannot be migrated at the start. */
 final class RestorePlanCodec {
 
-    /** The version of a plan with obstacles. One without them has version 1, which is not written. */
-    private static final int WITH_OBSTACLES = 2;
-
-    /**
-     * The version of a plan with predecessors, or with a table that is withdrawn or superseded. A plan that is only canceled keeps its version,
-     * because a member that cannot read it would take traffic with its old table.
-     */
-    private static final int WITH_WAY_OUT = 3;
+    /** Earlier versions only lack fields and states. Version 1 has no number. */
+    private static final int FORMAT_VERSION = 3;
 
     private RestorePlanCodec() {}
 
     static byte[] encode(RestorePlan plan) {
-        return JsonWriter.object(json -> {
-            json.field("restore_id", plan.restore().value())
-                    .field("backup_id", plan.backup().value())
-                    .field("location", plan.location())
-                    .field("token", plan.token())
-                    .field("replaces", plan.replaces())
-                    .field("coordinator", plan.coordinator().value())
-                    .field("draft", plan.isDraft())
-                    .objects("tables", plan.tables(), RestorePlanCodec::write);
-            if (plan.mode() == RestoreMode.SKIP_IF_EXISTS) {
-                json.field("skips_existing", true);
-            }
-            if (plan.heartbeats() > 0) {
-                json.field("heartbeats", plan.heartbeats());
-            }
-            if (plan.isCanceled()) {
-                json.field("phase", plan.phase().name().toLowerCase(Locale.ROOT));
-            }
-            if (!plan.predecessors().isEmpty() || plan.tables().stream().anyMatch(RestorePlanCodec::hasLeftLive)) {
-                json.field("format_version", WITH_WAY_OUT)
-                        .strings(
-                                "predecessors",
-                                plan.predecessors().stream()
-                                        .map(RestoreId::value)
-                                        .sorted()
-                                        .toList());
-            } else if (!plan.obstacles().isEmpty()) {
-                json.field("format_version", WITH_OBSTACLES);
-            }
-            if (!plan.obstacles().isEmpty()) {
-                json.objects(
-                        "obstacles",
-                        new TreeMap<>(plan.obstacles()).entrySet(),
-                        (fields, obstacle) -> fields.field(
-                                        "address", obstacle.getKey().value())
-                                .field("reason", obstacle.getValue()));
-            }
-        });
+        return JsonWriter.object(json -> json.field("format_version", FORMAT_VERSION)
+                .field("restore_id", plan.restore().value())
+                .field("backup_id", plan.backup().value())
+                .field("location", plan.location())
+                .field("token", plan.token())
+                .field("replaces", plan.replaces())
+                .field("skips_existing", plan.mode() == RestoreMode.SKIP_IF_EXISTS)
+                .field("coordinator", plan.coordinator().value())
+                .field("phase", plan.phase().name().toLowerCase(Locale.ROOT))
+                .objects("tables", plan.tables(), RestorePlanCodec::write)
+                .field("heartbeats", plan.heartbeats())
+                .strings(
+                        "predecessors",
+                        plan.predecessors().stream()
+                                .map(RestoreId::value)
+                                .sorted()
+                                .toList())
+                .objects("obstacles", new TreeMap<>(plan.obstacles()).entrySet(), RestorePlanCodec::writeObstacle));
     }
 
-    private static boolean hasLeftLive(PlannedTable table) {
-        return table.state() == TableState.WITHDRAWN || table.state() == TableState.SUPERSEDED;
+    private static void writeObstacle(JsonWriter json, Map.Entry<NodeAddress, String> obstacle) {
+        json.field("address", obstacle.getKey().value()).field("reason", obstacle.getValue());
     }
 
     private static void write(JsonWriter json, PlannedTable table) {
@@ -107,7 +81,7 @@ final class RestorePlanCodec {
     static RestorePlan decode(byte[] document) {
         JsonObject json = JsonReader.object(document, RestorePlan.MAX_BYTES);
         long version = json.optionalLong("format_version").orElse(1);
-        if (version > WITH_WAY_OUT) {
+        if (version > FORMAT_VERSION) {
             throw new IllegalArgumentException("the plan has the format_version " + version + " of a later version");
         }
         Optional<NodeAddress> coordinator = json.optionalString("coordinator").map(NodeAddress::new);
@@ -167,7 +141,7 @@ final class RestorePlanCodec {
                 members);
     }
 
-    /** Reads a table in the first layout of a single node, which has the staged shards only. {@link SingleNodeRestore} adds the others. */
+    /** Reads a table in the first layout of a single node, which has the staged shards only. {@link PlanMigration} adds the others. */
     private static PlannedTable legacyTable(JsonObject table) {
         boolean live = TableState.of(table.string("state")) == TableState.LIVE;
         MemberProgress progress = new MemberProgress(ids(table, "staged_shards"), live, false);

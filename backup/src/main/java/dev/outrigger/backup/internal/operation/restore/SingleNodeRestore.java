@@ -37,6 +37,7 @@ public final class SingleNodeRestore {
     private final RestoreContext context;
     private final RestorePlans plans;
     private final MemberRestore member;
+    private final PlanMigration migration;
     private final RestoreId restore;
     private final Consumer<String> warnings;
     private final Consumer<RestorePlan> tableChanges;
@@ -66,6 +67,7 @@ public final class SingleNodeRestore {
         this.plans = new RestorePlans(context.plans());
         this.member =
                 new MemberRestore(context, RestorePlan.SINGLE_NODE, "", plans, repositories, PlannedTable::shards);
+        this.migration = new PlanMigration(plans, member, repositories);
     }
 
     private RestorePlan plan() throws IOException {
@@ -89,7 +91,7 @@ public final class SingleNodeRestore {
      */
     public List<TableRestoreOutcome> run(JobControl control) throws IOException {
         try {
-            addMissingShards();
+            migration.addShards(plan());
             List<PlannedTable> tables = stagedFirst();
             control.total(
                     tables.stream().mapToLong(PlannedTable::bytes).sum(),
@@ -109,15 +111,6 @@ public final class SingleNodeRestore {
         } finally {
             reportRemoved(replaced);
             member.forgetSettled(List.of());
-        }
-    }
-
-    private void addMissingShards() throws IOException {
-        RestorePlan plan = plan();
-        for (PlannedTable table : plan.tables()) {
-            if (table.shards().isEmpty() && !table.state().isSettled()) {
-                member.addShards(plan, table);
-            }
         }
     }
 

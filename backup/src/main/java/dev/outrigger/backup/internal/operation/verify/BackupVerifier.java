@@ -16,15 +16,12 @@ import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
-import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -206,23 +203,6 @@ public final class BackupVerifier {
         }
         results.add(own);
         return results;
-    }
-
-    /**
-     * Stores damage that was found before results were stored beside the backups. Does nothing if a later result exists, or the id now belongs
-     * to another backup or to none.
-     */
-    public void recordEarlierDamage(VerificationResult result, Instant foundAt) throws IOException {
-        Instant second = foundAt.truncatedTo(ChronoUnit.SECONDS);
-        Optional<String> token = readable(result.id()).map(Manifest::token);
-        VerificationRecords records = repository.verifications();
-        if (token.isPresent()
-                && token.equals(result.token())
-                && records.of(result.id()).results().stream()
-                        .allMatch(name -> name.outcome() == Outcome.UNREADABLE
-                                || name.time().isBefore(second))) {
-            records.add(new VerificationRecord(foundAt, context.nodeId(), result), Outcome.DAMAGED, context.random());
-        }
     }
 
     /** Returns the damage that only a node with a key can clear, because it may be in a file that has the right hash. */

@@ -26,11 +26,10 @@ class BackupRequestTest {
     }
 
     @Test
-    void anUnknownRequesterStaysUnknownWhenTheRequestIsStoredAgain() {
-        BackupRequest old = BackupRequest.decode(RELEASED.replace(",\"scheduled\":true", ""));
-
-        assertThat(BackupRequest.decode(new String(old.encode(), UTF_8)).requester())
-                .isEqualTo(BackupRequest.Requester.UNKNOWN);
+    void aRequestWithoutARequesterIsThatOfAnOperator() {
+        assertThat(BackupRequest.decode(RELEASED.replace(",\"scheduled\":true", ""))
+                        .requester())
+                .isEqualTo(BackupRequest.Requester.OPERATOR);
     }
 
     @Test

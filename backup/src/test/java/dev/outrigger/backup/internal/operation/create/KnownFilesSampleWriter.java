@@ -1,11 +1,15 @@
 package dev.outrigger.backup.internal.operation.create;
 
 import dev.outrigger.backup.SampleMemory;
+import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.node.JobStateStores;
+import dev.outrigger.backup.internal.node.StateMigration;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.testing.ReleasedSample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +40,7 @@ final class KnownFilesSampleWriter {
         content.nextBytes(tables.add("b", 3_000).content);
         SkippingNode node = new SkippingNode(tables, directory);
         Files.delete(node.cache);
+        new StateMigration(directory.resolve("ops"), new ConfiguredPolicies(List.of())).moveKnownFiles(new Leftovers());
         node.cache = JobStateStores.knownFiles(directory.resolve("ops"));
         node.restart();
         return node;

@@ -40,7 +40,7 @@ class LineageTest {
         Files.writeString(directory.resolve(LineageFile.NAME), sample);
         Files.writeString(directory.resolve("replacement.json"), "{\"format_version\":1,\"since\":\"" + START + "\"}");
         LineageFile file = new LineageFile(directory, false);
-        LineageState state = file.read(Set.of(), START);
+        LineageState state = new LineageMigration(directory).read(file, Set.of(), START);
         file.write(state);
         return state;
     }

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
  */
 final class EngineRestoreRegister {
 
-    private static final RestoreId NAME = new RestoreId(RestorePlan.SCHEDULE_PREFIX + "engine-restore");
+    private static final RestoreId NAME = new RestoreId(RestorePlan.NO_PLAN_PREFIX + "engine-restore");
     private static final int FORMAT_VERSION = 1;
 
     private final PlanStore plans;

@@ -4,9 +4,14 @@ import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.backup.internal.disk.Leftovers;
+import dev.outrigger.backup.internal.node.StateMigration;
 import dev.outrigger.backup.internal.operation.replacement.DyingFileSystem;
 import dev.outrigger.backup.internal.operation.replacement.LineageFile;
+import dev.outrigger.backup.internal.operation.replacement.LineageMigration;
 import dev.outrigger.backup.internal.operation.replacement.LineageTracker;
+import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
+import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.json.JsonReader;
@@ -19,6 +24,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,11 +33,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The four files in which 0.7.0 remembers its data and its backups become one document. */
+/** The four files in which 0.7.0 remembers its data and its backups become one document, and its cache of known files moves. */
 @NeedsUnix("DirectoryTables")
-class LineageMigrationTest {
+class StateMigrationTest {
 
     private static final List<String> STEPS = List.of(
+            "replace .known-files",
             "remove ..lineage.json.tmp",
             "create ..lineage.json.tmp",
             "write ..lineage.json.tmp",
@@ -58,6 +65,7 @@ class LineageMigrationTest {
         host.settings = BackupsBuilder::waitForRestore;
         document = new StoredLineage(host.state);
 
+        TestFiles.write(host.state.resolve("parts/known-files/place"), "cached");
         String since = JsonReader.object(Files.readAllBytes(host.state.resolve("replacement.json")))
                 .string("since");
         Files.writeString(
@@ -75,21 +83,26 @@ class LineageMigrationTest {
         return IntStream.range(0, STEPS.size());
     }
 
-    private void migrate(DyingFileSystem disk) {
-        LineageTracker.open(
-                new LineageFile(disk.wrap(host.state), false),
+    private void migrate(DyingFileSystem disk) throws IOException {
+        Path state = disk.wrap(host.state);
+        StateMigration migration = new StateMigration(state, new ConfiguredPolicies(List.of()));
+        migration.moveKnownFiles(new Leftovers());
+        LineageTracker tracker = migration.openLineage(
+                new LineageFile(state, false),
                 Set.of(Location.parse("s3://bucket"), Location.parse(TEST_LOCATION)),
                 InstantSource.system());
+        StateMigration.replaceFiles(new LineageMigration(state).oldFiles(), new ToolRestores(tracker)::save);
     }
 
     private List<String> files() {
-        return LineageFile.NAMES.stream()
+        return Stream.of(".lineage.json", "replacement.json", "tool-restores.json", "restore-wait.json")
                 .filter(name -> Files.exists(host.state.resolve(name)))
                 .toList();
     }
 
     private void assertRemembersAll() throws IOException {
         assertThat(files()).containsExactly(".lineage.json");
+        assertThat(host.state.resolve(".known-files/place")).hasContent("cached");
         assertThat(document.file())
                 .content()
                 .contains("{\"format_version\":2,", "\"backed_up\":true", "SEARCHED", "\"superseded\":[\"r0\"]");
@@ -121,13 +134,15 @@ class LineageMigrationTest {
     }
 
     @Test
-    void aFullDiskPostponesTheMigrationButNotTheProbes() throws Exception {
+    void aFullDiskPostponesTheMigrationAndTheJobsButNotTheProbes() throws Exception {
         Path obstacle = host.state.resolve("..lineage.json.tmp");
         TestFiles.write(obstacle.resolve("file"), ""); // Each write fails, as on a full disk.
         host.start();
         host.eventually(() -> assertThat(host.node.sidecar.gates).allMatch(ReadinessGate::isOpen));
         assertThat(host.note()).isEmpty();
         assertThat(files()).hasSize(4);
+        assertThat(host.node.post("/backup?wait=0", TestNode.backupRequest("early")))
+                .startsWith("503 ");
 
         TestFiles.remove(obstacle);
         host.eventually(() -> assertThat(files()).hasSize(1));
