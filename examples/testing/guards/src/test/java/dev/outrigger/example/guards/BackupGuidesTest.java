@@ -29,6 +29,7 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.secrets.SecretValue;
 import dev.outrigger.settings.Settings;
+import dev.outrigger.task.TaskId;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.PageCommands;
 import dev.outrigger.testing.PageExample;
@@ -75,7 +76,7 @@ class BackupGuidesTest {
 
     @BeforeAll
     static void compile(@TempDir Path classes) throws IOException {
-        for (String guide : List.of("directories", "backup-source", "schedule", "encryption")) {
+        for (String guide : List.of("directories", "backup-source", "schedule", "encryption", "own-jobs")) {
             GUIDES.put(guide, PageExample.compile("docs/guides/" + guide + ".md", classes.resolve(guide)));
         }
     }
@@ -108,6 +109,26 @@ class BackupGuidesTest {
         }
         assertThat(file).hasContent("Ada");
         assertThat(actions).containsExactly("close data", "open data", "close data", "open data");
+    }
+
+    @Test
+    void garbageIsCollectedAlthoughTheNodeHasStoppedBeforeTheJobBegan() throws Exception {
+        Notes notes = Notes.open(directory.resolve("data"));
+        Path trash = directory.resolve("trash");
+        Path segments = Files.createDirectories(trash.resolve("users"));
+        Files.writeString(segments.resolve("1.sst"), "Ada");
+        String addTo = "GarbageCollection.addTo";
+        TaskId job;
+        try (Backups stopped = call("own-jobs", BackupsBuilder.class, addTo, notes.builder(location), trash)
+                .open()) {
+            job = call("own-jobs", TaskId.class, "GarbageCollection.collectLater", stopped, "users");
+        }
+        assertThat(segments).exists();
+
+        try (Started sidecar = start(call("own-jobs", BackupsBuilder.class, addTo, notes.builder(location), trash))) {
+            assertThat(sidecar.client().awaitEnd(job.value()).string("state")).isEqualTo("completed");
+        }
+        assertThat(segments).doesNotExist();
     }
 
     @Test
