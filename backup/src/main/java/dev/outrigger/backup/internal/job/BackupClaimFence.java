@@ -128,12 +128,17 @@ final class BackupClaimFence implements RestoreFence {
     Optional<String> postpone() {
         return wait.map(now -> {
             RestorePlan plan = now.restore();
-            queue.resumeWhen(control.task(), () -> order.seemsFree(now.claim()));
-            localJob(plan)
-                    .ifPresent(restore -> JobWakeUp.after(
-                            queue, job, restore, other -> other.state().isFinal() && plan.isLocal()));
+            Optional<TaskId> local = localJob(plan).filter(_ -> plan.isLocal());
+            queue.resumeWhen(
+                    control.task(),
+                    () -> order.seemsFree(now.claim())
+                            || local.filter(this::hasEnded).isPresent());
             return describe(plan);
         });
+    }
+
+    private boolean hasEnded(TaskId other) {
+        return queue.find(other).map(found -> found.state().isFinal()).orElse(true);
     }
 
     private Optional<TaskId> localJob(RestorePlan plan) {

@@ -115,11 +115,12 @@ public abstract class RestoreTask extends JobAttempt {
             return;
         }
         if (claim.member().isEmpty()) { // In a cluster, the reconciler ends the pause.
-            JobWakeUp.after(
-                    services.queue(),
-                    control.task().id(),
-                    claim.job(),
-                    job -> job.state().isFinal() || job.cancelRequested());
+            TaskQueue queue = services.queue();
+            queue.resumeWhen(
+                    control.task(),
+                    () -> queue.find(claim.job())
+                            .map(job -> job.state().isFinal() || job.cancelRequested())
+                            .orElse(true));
         }
         String reason = describeWait(claim, services.backup());
         throw TaskFailure.waiting(reason, new IOException(reason));
