@@ -142,20 +142,17 @@ groups:
   # These rules fire only for nodes that make backups.
   - name: outrigger-backups
     rules:
-      # The members of a cluster share a writer. Up to 0.7.0, only the member that made a backup knows when.
+      # The members of a cluster share a writer. The newest backup that one of them knows counts.
       - record: job_writer:outrigger_backup_last_success_timestamp_seconds:max
         expr: >-
           max by (job, writer) (outrigger_backup_last_success_timestamp_seconds
           + ignoring (writer) group_left (writer) 0 * outrigger_backup_writer_start_timestamp_seconds)
 
       # Since when a writer has had no backup: since its last one, or else since its first start. The ranges remember nodes that are gone.
-      # Nodes of 0.5.0 and earlier name no writer, so a job that has such a node counts as a whole.
       - record: job_writer:outrigger_backup_none_since_timestamp_seconds:15d
         expr: >-
-          (max_over_time(job_writer:outrigger_backup_last_success_timestamp_seconds:max[15d]) > 0
-          or min by (job, writer) (min_over_time(outrigger_backup_writer_start_timestamp_seconds[15d])))
-          unless on (job) (outrigger_backup_last_success_timestamp_seconds unless ignoring (writer) outrigger_backup_writer_start_timestamp_seconds)
-          or on (job) max by (job) (max_over_time(outrigger_backup_last_success_timestamp_seconds[15d]))
+          max_over_time(job_writer:outrigger_backup_last_success_timestamp_seconds:max[15d]) > 0
+          or min by (job, writer) (min_over_time(outrigger_backup_writer_start_timestamp_seconds[15d]))
 
       - alert: BackupTooOld
         # The second part excuses the gaps of a schedule, such as a weekend.
@@ -163,13 +160,12 @@ groups:
           time() - job_writer:outrigger_backup_none_since_timestamp_seconds:15d > 2 * 86400
           unless job_writer:outrigger_backup_none_since_timestamp_seconds:15d
           >= max by (job, writer) (outrigger_backup_expected_timestamp_seconds{type="backup"}
-          or outrigger_backup_expected_timestamp_seconds{type="backup"}
           + ignoring (type, writer) group_left (writer) 0 * outrigger_backup_writer_start_timestamp_seconds)
         for: 1h
         labels:
           severity: warning
         annotations:
-          summary: '{{ with $labels.writer }}Writer {{ . }} of {{ end }}{{ $labels.job }} has had no complete backup for two days'
+          summary: 'Writer {{ $labels.writer }} of {{ $labels.job }} has had no complete backup for two days'
           description: 'GET /api/v1/jobs on its nodes shows the last attempts and their errors.'
           runbook: docs/troubleshooting.md#backuptooold
 

@@ -74,6 +74,8 @@ tests:
         values: '1x30 stale'
       - series: 'outrigger_ready{job="db", instance="10.0.0.1:8080"}'
         values: '1x30 stale'
+      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="db", instance="10.0.0.1:8080", writer="cluster"}'
+        values: '0x30 stale'
       - series: 'outrigger_backup_last_success_timestamp_seconds{job="db", instance="10.0.0.1:8080"}'
         values: '0x30 stale'
     alert_rule_test:
@@ -100,9 +102,9 @@ tests:
       - eval_time: 51h
         alertname: BackupTooOld
         exp_alerts:
-          - exp_labels: {job: 'db', severity: 'warning'}
+          - exp_labels: {job: 'db', writer: 'cluster', severity: 'warning'}
             exp_annotations:
-              summary: 'db has had no complete backup for two days'
+              summary: 'Writer cluster of db has had no complete backup for two days'
               description: 'GET /api/v1/jobs on its nodes shows the last attempts and their errors.'
               runbook: 'docs/troubleshooting.md#backuptooold'
   # One of three nodes is removed on purpose, which ends the alert after three days. Another one that is away for an hour has other labels.
@@ -410,10 +412,16 @@ tests:
   # The time starts at 0. The last backup of a cluster was at 0, that of another one after two days. One member of it has made none.
   - interval: 1m
     input_series:
+      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="db", instance="n1:8080", writer="cluster"}'
+        values: '0x3600'
       - series: 'outrigger_backup_last_success_timestamp_seconds{job="db", instance="n1:8080"}'
+        values: '0x3600'
+      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="good", instance="g1", writer="cluster"}'
         values: '0x3600'
       - series: 'outrigger_backup_last_success_timestamp_seconds{job="good", instance="g1"}'
         values: '0x3600'
+      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="good", instance="g2", writer="cluster"}'
+        values: '0x3541'
       - series: 'outrigger_backup_last_success_timestamp_seconds{job="good", instance="g2"}'
         values: '0x2820 172800x720'
     alert_rule_test:
@@ -422,14 +430,16 @@ tests:
       - eval_time: 50h
         alertname: BackupTooOld
         exp_alerts:
-          - exp_labels: {job: 'db', severity: 'warning'}
+          - exp_labels: {job: 'db', writer: 'cluster', severity: 'warning'}
             exp_annotations:
-              summary: 'db has had no complete backup for two days'
+              summary: 'Writer cluster of db has had no complete backup for two days'
               description: 'GET /api/v1/jobs on its nodes shows the last attempts and their errors.'
               runbook: 'docs/troubleshooting.md#backuptooold'
   # Backups on weekdays, from Friday at 02:00 on. The weekend is no reason for an alert; the backup of Monday fails, and has a day to succeed.
   - interval: 5m
     input_series:
+      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="db", instance="n1:8080", writer="cluster"}'
+        values: '0x1200'
       - series: 'outrigger_backup_last_success_timestamp_seconds{job="db", instance="n1:8080"}'
         values: '60x1200'
       - series: 'outrigger_backup_expected_timestamp_seconds{job="db", instance="n1:8080", type="backup"}'
@@ -442,16 +452,20 @@ tests:
       - eval_time: 98h
         alertname: BackupTooOld
         exp_alerts:
-          - exp_labels: {job: 'db', severity: 'warning'}
+          - exp_labels: {job: 'db', writer: 'cluster', severity: 'warning'}
             exp_annotations:
-              summary: 'db has had no complete backup for two days'
+              summary: 'Writer cluster of db has had no complete backup for two days'
               description: 'GET /api/v1/jobs on its nodes shows the last attempts and their errors.'
               runbook: 'docs/troubleshooting.md#backuptooold'
   # The member that made the last backup is down an hour later.
   - interval: 5m
     input_series:
+      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="db", instance="n1:8080", writer="cluster"}'
+        values: '0x575 0x11 _x600'
       - series: 'outrigger_backup_last_success_timestamp_seconds{job="db", instance="n1:8080"}'
         values: '0x575 172800x11 _x600'
+      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="db", instance="n2:8080", writer="cluster"}'
+        values: '0x1200'
       - series: 'outrigger_backup_last_success_timestamp_seconds{job="db", instance="n2:8080"}'
         values: '0x1200'
     alert_rule_test:
@@ -460,9 +474,9 @@ tests:
       - eval_time: 98h
         alertname: BackupTooOld
         exp_alerts:
-          - exp_labels: {job: 'db', severity: 'warning'}
+          - exp_labels: {job: 'db', writer: 'cluster', severity: 'warning'}
             exp_annotations:
-              summary: 'db has had no complete backup for two days'
+              summary: 'Writer cluster of db has had no complete backup for two days'
               description: 'GET /api/v1/jobs on its nodes shows the last attempts and their errors.'
               runbook: 'docs/troubleshooting.md#backuptooold'
   # Each writer of a job counts for itself.
@@ -510,13 +524,6 @@ tests:
       # Another node gets the address of the one that is gone.
       - series: 'outrigger_backup_writer_start_timestamp_seconds{job="db", instance="n3", writer="heir"}'
         values: '_x576 172800x36'
-      # A member of 0.5.0 has made the backup of its cluster.
-      - series: 'outrigger_backup_last_success_timestamp_seconds{job="mixed", instance="m1"}'
-        values: '0x287 86400x324'
-      - series: 'outrigger_backup_writer_start_timestamp_seconds{job="mixed", instance="m2", writer="cluster"}'
-        values: '0x612'
-      - series: 'outrigger_backup_last_success_timestamp_seconds{job="mixed", instance="m2"}'
-        values: '60x612'
     alert_rule_test:
       - eval_time: 48h
         alertname: BackupTooOld

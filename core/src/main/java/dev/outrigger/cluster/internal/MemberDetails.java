@@ -18,7 +18,7 @@ import java.util.Set;
  * @param leading how many shards it leads
  * @param shardsAllowRestart whether it can go down now without risk for a shard; empty if its host does not say
  * @param problems what is wrong there, the most important first
- * @param led the shards that it leads; none if it has an older version, or if their ids are too many or local
+ * @param led the shards that it leads; none if their ids are too many or local
  * @param named the numbers of its shards if they are named. Their ids are local, so it tells none
  * @param faultExpected whether its only fault is normal for now, so that the others need not warn about it
  */
@@ -114,8 +114,7 @@ public record MemberDetails(
         boolean ready = json.optionalBoolean("ready").orElse(false);
         return new MemberDetails(
                 ready,
-                json.optionalBoolean("takes_traffic")
-                        .orElse(true), // Older versions omit it, and must not delay restarts of others.
+                json.optionalBoolean("takes_traffic").orElse(true),
                 Math.toIntExact(json.longValue("leading")),
                 json.optionalBoolean("shards_allow_restart"),
                 json.objects("problems").stream().map(MemberProblem::read).toList(),

@@ -40,7 +40,7 @@ public record MemberProblem(
     /** The greatest length of a reason or a link, in characters. */
     static final int MAX_NAME_LENGTH = 300;
 
-    /** The message of a check has the same limit, so it arrives whole. Older members accept that length, and show 300 characters. */
+    /** The message of a check has the same limit, so it arrives whole. */
     static final int MAX_LENGTH = 1_024;
 
     /** Shortens texts that are too long to be sent every two seconds, and leaves out a link that is too long or a script. */
@@ -170,7 +170,7 @@ public record MemberProblem(
                 json.string("message"),
                 json.string("action"),
                 json.string("link"),
-                json.optionalString("since") // Older versions omit it.
+                json.optionalString("since")
                         .map(time -> new Since(
                                 Instant.parse(time),
                                 json.optionalBoolean("since_exact").orElse(false))),

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param message the reason, for operators
  * @param checksPass whether all checks pass, so that only shards can make the member degraded
  * @param shards the shards of the member; empty if they are not known
- * @param details the rest; empty if the member has an older version
+ * @param details the rest; empty if the member does not tell it
  */
 public record MemberSummary(
         OverallStatus health,

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * Asks the sidecar of a peer for its {@linkplain MemberSummary summary}, and notes it.
  *
  * <p>A peer that answers 401, 403 or 404 is reachable, but does not tell its health: it does not accept the credentials of
- * this node, or has an older version. It is then asked for {@code /ping}, and only each half minute for its summary, so that
+ * this node, or has no such route. It is then asked for {@code /ping}, and only each half minute for its summary, so that
  * its log is not full of refused requests.
  *
  * <p>Called by one thread at a time, read by any.

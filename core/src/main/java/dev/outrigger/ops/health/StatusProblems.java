@@ -161,7 +161,7 @@ final class StatusProblems {
             add(member.address(), MemberProblem.of(BuiltInProblem.UNREACHABLE, state));
             return;
         }
-        if (told.isEmpty()) { // The member runs an older version, or does not tell its health.
+        if (told.isEmpty()) { // The member does not tell its health.
             String action = member.fault().map(PeerFault::action).orElse("");
             add(member.address(), new MemberProblem("health", member.message(), action, ""));
         }

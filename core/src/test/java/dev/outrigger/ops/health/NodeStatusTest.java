@@ -77,15 +77,6 @@ class NodeStatusTest {
     }
 
     @Test
-    void aHeadlineFindsItsCheckAfterThatWasRenamed() {
-        headline = Optional.of("Data is lost");
-        disk.setResult(HealthResult.unhealthy("The disk is new."));
-        builder.check("disk", CheckOptions.readiness(), () -> HealthResult.unhealthy("full"));
-
-        assertThat(status().message()).isEqualTo("Data is lost; Failing check: disk");
-    }
-
-    @Test
     void theShortMessageLeavesOutOnlyTheMembersThatTheReaderSees() {
         addMember("n2", MemberStatus.UNREACHABLE);
         reduced = shard(0);
