@@ -37,6 +37,7 @@ import dev.outrigger.backup.internal.node.StateDirectoryCheck;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.node.UnfinishedJobsText;
 import dev.outrigger.backup.internal.node.WrittenLocations;
+import dev.outrigger.backup.internal.node.cluster.MemberProtocol;
 import dev.outrigger.backup.internal.node.cluster.ShardTask;
 import dev.outrigger.backup.internal.node.http.AcknowledgementRoutes;
 import dev.outrigger.backup.internal.node.http.AllLocationsListing;
@@ -405,7 +406,8 @@ public final class Backups implements Extension, AutoCloseable {
         JobResponse jobs = new JobResponse(queue, sidecar, () -> started);
         RequestDefaults defaults = new RequestDefaults(usualLocations);
         List<Route> routes = new ArrayList<>(BackupRoutes.of(backups, defaults, jobs, sidecar));
-        routes.addAll(topology.routes(jobs, sidecar));
+        List<Route> onlyForMembers = topology.routes(jobs, sidecar);
+        routes.addAll(onlyForMembers);
         routes.addAll(JobRoutes.of(queue, sidecar.adminPrefix(), sidecar::isDraining));
         AllLocationsListing overview = new AllLocationsListing(
                 services, storedBackups, this::locations, this::node, locationCheck::requestFailed);
@@ -416,8 +418,9 @@ public final class Backups implements Extension, AutoCloseable {
         routes.addAll(AcknowledgementRoutes.of(findingSources(), sidecar));
         routes.addAll(ReplacementRoutes.of(services.replacement(), search::notice, sidecar));
         routes.addAll(RestoreRoutes.of(restores, storedBackups, defaults, jobs, sidecar));
-        return DryRunGuard.protect(
-                new RequestOutcomeListener(locationCheck::requestFailed, upkeepCheck::operatorHasActed).addTo(routes));
+        RequestOutcomeListener outcomes =
+                new RequestOutcomeListener(locationCheck::requestFailed, upkeepCheck::operatorHasActed);
+        return MemberProtocol.serve(DryRunGuard.protect(outcomes.addTo(routes)), onlyForMembers);
     }
 
     private List<FindingSource> findingSources() {

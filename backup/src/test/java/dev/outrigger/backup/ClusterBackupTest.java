@@ -274,13 +274,13 @@ class ClusterBackupTest {
     void aMemberRejectsUnknownBackupsAndLocationsOutsideItsRoots() {
         String forged = "{\"order_id\":\"o\",\"backup_id\":\"b1\",\"location\":\"%s\",\"token\":\"t\",\"run\":\"r\","
                 + "\"created_at\":\"2026-11-01T02:03:04Z\",\"table\":\"lower\",\"shards\":[0]}";
-        assertThat(node("n1").post("/backup/shards", forged.formatted(TestCluster.TEST_LOCATION)))
+        assertThat(node("n1").postAsMember("/backup/shards", forged.formatted(TestCluster.TEST_LOCATION)))
                 .startsWith("409 ");
-        assertThat(node("n1").post("/backup/shards", forged.formatted("s3://elsewhere/x")))
+        assertThat(node("n1").postAsMember("/backup/shards", forged.formatted("s3://elsewhere/x")))
                 .startsWith("403 ");
-        assertThat(node("n1").post("/backup/shards", forged.formatted("nowhere")))
+        assertThat(node("n1").postAsMember("/backup/shards", forged.formatted("nowhere")))
                 .startsWith("400 ");
-        assertThat(node("n1").post("/backup/shards", "{}")).startsWith("400 ");
+        assertThat(node("n1").postAsMember("/backup/shards", "{}")).startsWith("400 ");
         assertThat(node("n1").jobs("backup-shards")).isEmpty();
     }
 

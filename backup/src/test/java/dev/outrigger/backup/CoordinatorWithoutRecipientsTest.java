@@ -4,7 +4,6 @@ import static dev.outrigger.backup.TestKey.ONLINE;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static dev.outrigger.backup.TestNode.backupRequest;
 import static dev.outrigger.backup.TestNode.jobIdOf;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.node.cluster.PeerClient;
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -49,27 +49,6 @@ class CoordinatorWithoutRecipientsTest {
                 .contains("member n3 has some", "backup-allow-clear");
         assertThat(cluster.sharedStore.list("", "", 10)).isEmpty();
         assertThat(cluster.node("n3").jobs(ShardTask.JOB.name())).isEmpty();
-    }
-
-    /** The member does not know the field, and so takes the question for a request for shards. */
-    @Test
-    void aMemberOfAnEarlierReleaseTellsByItsRefusal() throws Exception {
-        restart("n2", builder -> builder);
-
-        String response = backUpAsking((sidecar, path, body) -> {
-            String request = new String(body, UTF_8).replace("encryption_only", "unknown");
-            String answer = cluster.node(sidecar.getHost()).post("/backup/shards", request);
-            if (answer.contains("The members encrypt to different keys")) { // Version 0.3.0 has other words for it.
-                answer = "409 {\"error\":\"recipients: none (expected: age1" + "q".repeat(58)
-                        + ", which are those of this member). Give all members the same recipients\"}";
-            }
-            return new PeerClient.Response(
-                    Integer.parseInt(answer.substring(0, 3)),
-                    answer.substring(4).getBytes(UTF_8));
-        });
-
-        assertThat(response).startsWith("409 ").contains("member n3 has some");
-        assertThat(cluster.node("n2").jobs(ShardTask.JOB.name())).isEmpty();
     }
 
     @Test
@@ -115,7 +94,7 @@ class CoordinatorWithoutRecipientsTest {
     private String backUpAsking(PeerClient members) throws Exception {
         PeerClient onlyShards = (sidecar, path, body) -> path.endsWith("/backup/shards")
                 ? members.send(sidecar, path, body)
-                : new PeerClient.Response(503, new byte[0]);
+                : new PeerClient.Response(503, new byte[0], Optional.empty());
         return backUp(builder -> builder.peerClient(onlyShards, Duration.ofMillis(20)));
     }
 }

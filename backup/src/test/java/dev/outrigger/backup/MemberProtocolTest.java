@@ -93,7 +93,7 @@ class MemberProtocolTest {
                 .startsWith("409 ")
                 .contains("Member n2 could not do its part", "Its answer has " + found, REMEDY);
         assertThat(cluster.sharedStore.list("", "", 10)).isEmpty();
-        assertThat(cluster.node("n1").jobs(ShardTask.TYPE)).isEmpty();
+        assertThat(cluster.node("n1").jobs(ShardTask.JOB.name())).isEmpty();
     }
 
     private void restartTheCoordinator(UnaryOperator<BackupsBuilder> more, PeerClient members) throws Exception {

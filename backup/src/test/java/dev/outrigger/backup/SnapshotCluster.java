@@ -1,6 +1,5 @@
 package dev.outrigger.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.node.cluster.PeerClient;
@@ -8,7 +7,6 @@ import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.backup.spi.SnapshotEngine;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.cluster.PeerCredentials;
-import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.Method;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -157,10 +155,7 @@ final class SnapshotCluster implements AutoCloseable {
         if (peer == null) {
             throw new ConnectException("nobody listens");
         }
-        Method method = body.length == 0 ? Method.GET : Method.POST;
-        CompleteResponse response =
-                (CompleteResponse) peer.sidecar().send(TestRequest.of(method, path, new String(body, UTF_8)));
-        return new PeerClient.Response(response.status(), response.body());
+        return peer.sidecar().sendAsMember(path, body);
     }
 
     TestSidecar sidecar(String member) {

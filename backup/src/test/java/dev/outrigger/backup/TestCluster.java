@@ -17,7 +17,6 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.cluster.PeerCredentials;
-import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Response;
 import dev.outrigger.json.JsonObject;
@@ -155,6 +154,11 @@ final class TestCluster implements AutoCloseable {
             return TestNode.awaitResponse(send(Method.POST, path, body));
         }
 
+        String postAsMember(String path, String body) {
+            PeerClient.Response response = sidecar.sendAsMember("/api/v1" + path, body.getBytes(UTF_8));
+            return response.status() + " " + new String(response.body(), UTF_8);
+        }
+
         Response send(Method method, String path, String body) {
             return sidecar.send(TestRequest.of(method, "/api/v1" + path, body));
         }
@@ -262,13 +266,11 @@ final class TestCluster implements AutoCloseable {
         if (!peer.reachable) {
             throw new ConnectException("nobody listens");
         }
-        Method method = body.length == 0 ? Method.GET : Method.POST;
-        CompleteResponse response =
-                (CompleteResponse) peer.sidecar.send(TestRequest.of(method, path, new String(body, UTF_8)));
+        PeerClient.Response response = peer.sidecar.sendAsMember(path, body);
         if (path.endsWith("/backup/shards")) {
             peer.shardRequests.incrementAndGet();
         }
-        return new PeerClient.Response(response.status(), response.body());
+        return response;
     }
 
     @Override

@@ -2,12 +2,17 @@ package dev.outrigger.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.node.cluster.MemberProtocol;
+import dev.outrigger.backup.internal.node.cluster.PeerClient;
 import dev.outrigger.cluster.ClusterProvider;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.Lifecycle;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.health.internal.JobPauses;
+import dev.outrigger.http.CompleteResponse;
+import dev.outrigger.http.HeaderField;
+import dev.outrigger.http.Method;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
@@ -111,6 +116,18 @@ final class TestSidecar implements Registrar, LibraryContext {
                 .flatMap(extension -> extension.apply(this).stream())
                 .map(route -> route.path().toString())
                 .toList();
+    }
+
+    /** Passes the request of another member to its route, as the HTTP client of a member would. */
+    PeerClient.Response sendAsMember(String path, byte[] body) {
+        Method method = body.length == 0 ? Method.GET : Method.POST;
+        CompleteResponse response = (CompleteResponse) send(TestRequest.of(method, path, new String(body, UTF_8))
+                .header(MemberProtocol.HEADER, MemberProtocol.VERSION));
+        Optional<String> version = response.headers().stream()
+                .filter(header -> header.name().equals(MemberProtocol.HEADER))
+                .map(HeaderField::value)
+                .findFirst();
+        return new PeerClient.Response(response.status(), response.body(), version);
     }
 
     /** Passes a request to its route. */

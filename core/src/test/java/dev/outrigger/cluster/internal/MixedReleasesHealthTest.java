@@ -17,7 +17,8 @@ class MixedReleasesHealthTest {
             "since":"2026-11-01T02:03:04.005Z","since_exact":true}],\
             "led":"0-1","named_shards":{"open":5,"impaired":1},"fault_expected":true}}""";
 
-    private final MemberSummary read = MemberSummary.ofJson(OF_0_7.getBytes(UTF_8)).orElseThrow();
+    private final MemberSummary read =
+            MemberSummary.ofJson(OF_0_7.getBytes(UTF_8)).orElseThrow();
 
     @Test
     void thisVersionReadsTheSummaryOfTheRelease() {

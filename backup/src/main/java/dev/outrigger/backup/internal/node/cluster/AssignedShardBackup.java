@@ -132,14 +132,7 @@ public final class AssignedShardBackup {
         led.forEach(shard -> notLed.remove(shard.description().id()));
         archive(led, takenAt, listed);
         return new ShardBackupResult(
-                snapshot.description(),
-                written(),
-                List.copyOf(notLed),
-                true,
-                statistics,
-                explanations,
-                Optional.of(request.snapshot().name()),
-                List.of());
+                snapshot.description(), written(), List.copyOf(notLed), true, statistics, explanations, List.of());
     }
 
     /** Returns the shards that are at the location, also after a failure. */

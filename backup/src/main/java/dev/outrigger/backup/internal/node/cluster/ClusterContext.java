@@ -2,6 +2,8 @@ package dev.outrigger.backup.internal.node.cluster;
 
 import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.backup.spi.ShardPlacement;
+import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 
@@ -19,4 +21,14 @@ public record ClusterContext(
         PeerClient peerClient,
         Duration pollInterval,
         InstantSource clock,
-        boolean hasRecipients) {}
+        boolean hasRecipients) {
+
+    /**
+     * Sends a request to another member, as {@link PeerClient#send} does.
+     *
+     * @throws PeerException.OtherVersion if the answer cannot be trusted
+     */
+    PeerClient.Response send(URI sidecar, String path, byte[] body) throws IOException {
+        return MemberProtocol.trusted(peerClient.send(sidecar, path, body));
+    }
+}

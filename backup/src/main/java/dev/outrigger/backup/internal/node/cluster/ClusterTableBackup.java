@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.operation.create.AttemptContext;
+import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
 import dev.outrigger.backup.internal.operation.create.MemberFailedException;
@@ -110,7 +111,8 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
             }
 
             @Override
-            public List<MemberEncryption> askMembers(BackupRequest request) throws IOException {
+            public List<MemberEncryption> askMembers(BackupRequest request)
+                    throws IOException, BackupConflictException {
                 try {
                     return members.encryption(request);
                 } catch (IOException e) {
@@ -308,7 +310,6 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
     @Override
     public boolean accept(ShardBackupRequest request, ShardBackupResult result)
             throws IOException, MemberFailedException {
-        requireCut(request, result);
         result.warnings().forEach(attempt::warnOfMember);
         result.statistics().forEach(attempt.snapshots()::count);
         result.explanations().forEach(attempt.control()::log);
@@ -330,18 +331,6 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
             attempt.control().shardDone();
         }
         return true;
-    }
-
-    /** A member of 0.7.0 ignores the cut, and takes a snapshot of its own. */
-    private static void requireCut(ShardBackupRequest request, ShardBackupResult result) throws MemberFailedException {
-        boolean isOfCut =
-                result.snapshot().equals(Optional.of(request.snapshot().name()));
-        if (request.isOneCut() && !isOfCut && !result.shards().isEmpty()) {
-            throw new MemberFailedException(
-                    "Member " + result.shards().getFirst().entry().node()
-                            + " has not confirmed that its shards are from the snapshot of the whole cluster, as a member with Outrigger 0.7.0 cannot."
-                            + " Upgrade that member, and repeat the request.");
-        }
     }
 
     /** Reports the progress of all members as that of this job: the size of the finished shards, and the progress of the others. */

@@ -1,27 +1,20 @@
 package dev.outrigger.backup.internal.node.cluster;
 
-import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.job.RestoredBackupFinder;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.operation.create.BackupReference;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
-import dev.outrigger.backup.internal.operation.create.SnapshotAttempts;
-import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import java.io.IOException;
-import java.util.List;
-import java.util.Optional;
-import java.util.UUID;
 
 /**
  * Lets a coordinator without recipients ask another member whether that member encrypts its backups.
  *
- * <p>The question is a request for shards with {@code encryption_only}, so that every release answers it. A release that does not know this field
- * refuses the request, since no lock has its token. Version 0.3.0 first compares the recipients, and says so if it has some. Stateless.
+ * <p>The question goes to the route for shards, and has only the fields {@code encryption_only} and {@code backup_id}. Stateless.
  */
 final class EncryptionQuery {
 
@@ -38,30 +31,11 @@ final class EncryptionQuery {
                     "The backup that the member has restored last. Null if there is none, or it has made a backup"
                             + " since.");
 
-    private static final String PLACEHOLDER = "encryption-query";
-
-    /** These words are a format: they are the only way in which a member of 0.3.0 tells that it has recipients. */
-    private static final String REFUSAL_OF_0_3 = "recipients: none (expected: age1";
-
     private EncryptionQuery() {}
 
     static byte[] question(BackupRequest backup) {
-        ShardBackupRequest request = new ShardBackupRequest(
-                UUID.randomUUID().toString(),
-                backup.id(),
-                backup.location().toString(),
-                PLACEHOLDER,
-                PLACEHOLDER,
-                backup.requestedAt(),
-                new TableName(PLACEHOLDER),
-                List.of(0),
-                "",
-                Recipients.NONE,
-                Optional.empty(),
-                false,
-                SnapshotAttempts.next(backup.id()),
-                false);
-        return JsonWriter.object(json -> request.write(json.field(FIELD, true)));
+        return JsonWriter.object(
+                json -> json.field(FIELD, true).field("backup_id", backup.id().value()));
     }
 
     static boolean isQuestion(JsonObject body) {
@@ -77,9 +51,6 @@ final class EncryptionQuery {
 
     /** @throws IOException if the response does not tell whether the member has recipients */
     static MemberEncryption read(NodeAddress member, PeerClient.Response response) throws IOException {
-        if (response.status() == 409) {
-            return new MemberEncryption(member, response.error().startsWith(REFUSAL_OF_0_3), Optional.empty());
-        }
         if (response.status() != 200) {
             throw new IOException(response.error());
         }

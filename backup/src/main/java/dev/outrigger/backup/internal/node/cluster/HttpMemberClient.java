@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.job.queue.UnknownTaskException;
 import dev.outrigger.backup.internal.node.http.JobJson;
+import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
 import dev.outrigger.backup.internal.operation.create.MemberFailedException;
@@ -33,10 +34,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /** Calls the members that the host's placement lists: this member directly, the others by HTTP. */
 public final class HttpMemberClient implements MemberClient {
@@ -99,7 +102,12 @@ public final class HttpMemberClient implements MemberClient {
         if (member.equals(placement.self())) {
             return submitLocally(member, request);
         }
-        PeerClient.Response response = send(member, "/backup/shards", request.encode());
+        PeerClient.Response response;
+        try {
+            response = send(member, "/backup/shards", request.encode());
+        } catch (PeerException.OtherVersion e) {
+            throw refused(member, String.valueOf(e.getMessage()));
+        }
         if (response.status() == ACCEPTED) {
             return field(response.json(), "job_id");
         }
@@ -203,22 +211,30 @@ public final class HttpMemberClient implements MemberClient {
 
     /** Asks the members at the same time, so that the timeouts of those that hang do not add up. */
     @Override
-    public List<MemberEncryption> encryption(BackupRequest request) throws IOException {
+    public List<MemberEncryption> encryption(BackupRequest request) throws IOException, BackupConflictException {
         byte[] question = EncryptionQuery.question(request);
         List<Callable<Optional<MemberEncryption>>> calls = new ArrayList<>();
+        NavigableMap<NodeAddress, String> untrusted = new ConcurrentSkipListMap<>();
         new TreeMap<>(callHost(placement::members)).forEach((member, url) -> {
             if (!member.equals(placement.self())) {
-                calls.add(() -> ask(member, url, question));
+                calls.add(() -> ask(member, url, question, untrusted));
             }
         });
-        return new ParallelCalls("lookup", MAX_ASKED_AT_ONCE)
-                .runIo(calls).stream().flatMap(Optional::stream).toList();
+        List<Optional<MemberEncryption>> answers = new ParallelCalls("lookup", MAX_ASKED_AT_ONCE).runIo(calls);
+        if (!untrusted.isEmpty()) {
+            throw new BackupConflictException(untrusted.firstEntry().getValue());
+        }
+        return answers.stream().flatMap(Optional::stream).toList();
     }
 
-    private Optional<MemberEncryption> ask(NodeAddress member, URI url, byte[] question) {
+    private Optional<MemberEncryption> ask(
+            NodeAddress member, URI url, byte[] question, Map<NodeAddress, String> untrusted) {
         try {
-            PeerClient.Response response = cluster.peerClient().send(url, adminPrefix + "/backup/shards", question);
+            PeerClient.Response response = cluster.send(url, adminPrefix + "/backup/shards", question);
             return Optional.of(EncryptionQuery.read(member, response));
+        } catch (PeerException.OtherVersion e) {
+            untrusted.put(member, ShardAssignments.describe(member, String.valueOf(e.getMessage())));
+            return Optional.empty();
         } catch (IOException | RuntimeException e) { // The host's supplier of the token may fail.
             LOG.debug("Member {} did not tell whether it has recipients", member, e);
             return Optional.empty();
@@ -239,6 +255,8 @@ public final class HttpMemberClient implements MemberClient {
     private boolean answers(NodeAddress member, String path, byte[] body) {
         try {
             return member.equals(placement.self()) || send(member, path, body).status() < 500;
+        } catch (PeerException.OtherVersion e) {
+            return true; // It is alive, and a request for shards reports its version.
         } catch (IOException | RuntimeException e) { // The host's supplier of the token may fail.
             LOG.debug("Member {} did not respond", member, e);
             return false;
@@ -254,7 +272,7 @@ public final class HttpMemberClient implements MemberClient {
                     + " Check that it is still a member of the cluster, and that ShardPlacement.members() names it.");
         }
         try {
-            return cluster.peerClient().send(url, adminPrefix + path, body);
+            return cluster.send(url, adminPrefix + path, body);
         } catch (IOException e) {
             throw PeerException.unreachable(url, e);
         }

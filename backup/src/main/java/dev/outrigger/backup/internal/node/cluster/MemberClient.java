@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node.cluster;
 
+import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
 import dev.outrigger.backup.internal.operation.create.MemberFailedException;
@@ -59,8 +60,9 @@ public interface MemberClient {
      * Asks all other members whether they encrypt, and returns the answers of those that give one.
      *
      * @throws IOException if the members are not known now
+     * @throws BackupConflictException if a member has another version of the protocol, since it may encrypt
      */
-    List<MemberEncryption> encryption(BackupRequest request) throws IOException;
+    List<MemberEncryption> encryption(BackupRequest request) throws IOException, BackupConflictException;
 
     /**
      * Lets a member remove what earlier cuts have left, since its disk may have room for only one.

@@ -38,8 +38,7 @@ public final class MemberProtocol {
         }
         return routes.stream()
                 .map(route -> {
-                    boolean required =
-                            onlyForMembers.stream().map(Route::path).anyMatch(route.path()::equals);
+                    boolean required = onlyForMembers.stream().map(Route::path).anyMatch(route.path()::equals);
                     return new Route(
                             route.method(),
                             route.path(),

@@ -80,7 +80,6 @@ final class MemberTestRestore {
                     opened,
                     BackupStatistic.zeros(),
                     List.of(),
-                    Optional.empty(),
                     List.of());
         } catch (JobStoppedException e) {
             if (e.reason() != JobStoppedException.Reason.RESTORING) {

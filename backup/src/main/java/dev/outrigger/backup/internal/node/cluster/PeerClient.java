@@ -6,6 +6,7 @@ import dev.outrigger.json.JsonReader;
 import dev.outrigger.text.Excerpt;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Optional;
 
 /** Sends requests to the sidecars of other members. Blocks until the response is complete. Safe for use by many threads. */
 @FunctionalInterface
@@ -15,7 +16,7 @@ public interface PeerClient {
     int MAX_RESPONSE_BYTES = 1024 * 1024;
 
     /**
-     * Sends a request.
+     * Sends a request, with the {@linkplain MemberProtocol#VERSION version of the protocol}.
      *
      * @param sidecar the base URL of the peer, with the prefix of its paths, if any
      * @param path below the base URL, with a leading slash
@@ -24,8 +25,12 @@ public interface PeerClient {
      */
     Response send(URI sidecar, String path, byte[] body) throws IOException;
 
-    /** The response of a peer's sidecar, with a body of limited size. */
-    record Response(int status, byte[] body) {
+    /**
+     * The response of a peer's sidecar, with a body of limited size.
+     *
+     * @param version the value of {@link MemberProtocol#HEADER}
+     */
+    record Response(int status, byte[] body, Optional<String> version) {
 
         /** An error of this length fits into the last error of a job, together with the name of the member. */
         private static final int MAX_ERROR_CHARS = 900;

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.net.URI;
 
 /** Thrown if a member gives no usable answer. Clients read the message, after a sentence that names the member. */
-final class PeerException extends IOException implements ExpectedFailure {
+sealed class PeerException extends IOException implements ExpectedFailure {
 
     static final String CHECK_ADDRESS =
             "Check that the member is running, the address of its sidecar, and any proxy between the members.";
@@ -19,6 +19,16 @@ final class PeerException extends IOException implements ExpectedFailure {
 
     PeerException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    /** Thrown if a member has another {@linkplain MemberProtocol version of the protocol}, or none. To repeat the request does not help. */
+    static final class OtherVersion extends PeerException {
+
+        private static final long serialVersionUID = 1L;
+
+        OtherVersion(String message) {
+            super(message);
+        }
     }
 
     /** Explains why a request has failed. Names the address without the credentials that it may have. */

@@ -14,6 +14,7 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 
@@ -48,10 +49,11 @@ public final class PeerHttpClient implements PeerClient {
             if (status < 0) {
                 throw new PeerException("It does not answer in HTTP. " + PeerException.CHECK_ADDRESS);
             }
-            return new Response(status, read(connection));
-        } catch (HttpRetryException e) {
             return new Response(
-                    e.responseCode(), new byte[0]); // The JDK does not return the body of a 401 response to a POST.
+                    status, read(connection), Optional.ofNullable(connection.getHeaderField(MemberProtocol.HEADER)));
+        } catch (HttpRetryException e) {
+            // The JDK does not return the body of a 401 response to a POST.
+            return new Response(e.responseCode(), new byte[0], Optional.empty());
         } finally {
             connection.disconnect();
         }
@@ -70,6 +72,7 @@ public final class PeerHttpClient implements PeerClient {
         connection.setRequestProperty("Connection", "close");
         connection.setRequestProperty("Accept", "application/json");
         connection.setRequestProperty("User-Agent", "outrigger");
+        connection.setRequestProperty(MemberProtocol.HEADER, MemberProtocol.VERSION);
         access.credentials()
                 .token()
                 .map(token -> requireNonNull(token.get(), "token"))

@@ -23,7 +23,6 @@ final class ReplacementQuery implements NewMemberQuery {
 
     private static final Log LOG = Log.of("outrigger.backup");
     private static final int OK = 200;
-    private static final int NOT_FOUND = 404;
 
     private final ClusterContext cluster;
 
@@ -104,20 +103,11 @@ final class ReplacementQuery implements NewMemberQuery {
         return others;
     }
 
-    /** Returns empty also for a member of an earlier version, which lacks the field or the route. */
     private Optional<JsonObject> field(URI sidecar, String name) throws IOException {
-        PeerClient.Response response = get(sidecar, "/replacement");
-        // A proxy without a back end may answer 404 too.
-        if (response.status() == NOT_FOUND && get(sidecar, "/jobs?limit=1").status() == OK) {
-            return Optional.empty();
-        }
+        PeerClient.Response response = cluster.send(sidecar, adminPrefix + "/replacement", new byte[0]);
         if (response.status() != OK) {
             throw new PeerException(response.error());
         }
         return response.json().optionalObject(name);
-    }
-
-    private PeerClient.Response get(URI sidecar, String path) throws IOException {
-        return cluster.peerClient().send(sidecar, adminPrefix + path, new byte[0]);
     }
 }

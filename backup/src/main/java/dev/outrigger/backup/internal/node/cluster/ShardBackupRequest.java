@@ -94,7 +94,7 @@ public record ShardBackupRequest(
         return JsonWriter.object(this::write);
     }
 
-    void write(JsonWriter json) {
+    private void write(JsonWriter json) {
         json.field("order_id", id)
                 .field("backup_id", backup.value())
                 .field("location", location)

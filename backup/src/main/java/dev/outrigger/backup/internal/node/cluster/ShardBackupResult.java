@@ -26,7 +26,6 @@ import java.util.function.UnaryOperator;
  * @param opened false if the shards were tested, but the host cannot open them beside the live ones
  * @param statistics what the member has counted for this request
  * @param explanations why the member has read shards in full, as lines for the log of the coordinator's job
- * @param snapshot the name of the attempt for which the member has asked its source; empty from a member of 0.7.0, which ignores attempts
  * @param warnings for the result of the backup
  */
 public record ShardBackupResult(
@@ -36,7 +35,6 @@ public record ShardBackupResult(
         boolean opened,
         Map<BackupStatistic, Long> statistics,
         List<String> explanations,
-        Optional<String> snapshot,
         List<String> warnings) {
 
     public ShardBackupResult {
@@ -49,7 +47,7 @@ public record ShardBackupResult(
 
     /** Creates a result for which none of the host's files was read. */
     public ShardBackupResult(TableDescription table, List<WrittenShard> shards, List<Integer> notLed) {
-        this(table, shards, notLed, true, BackupStatistic.zeros(), List.of(), Optional.empty(), List.of());
+        this(table, shards, notLed, true, BackupStatistic.zeros(), List.of(), List.of());
     }
 
     public void writeTo(JsonWriter json) {
@@ -64,13 +62,11 @@ public record ShardBackupResult(
                 .field("opened", opened);
         BackupStatistic.write(json, statistics);
         json.strings("explanations", explanations).strings("warnings", warnings);
-        snapshot.ifPresent(name -> json.field("snapshot", name));
     }
 
     private static void write(JsonWriter json, WrittenShard shard) {
         Optional<ShardDescription.Range> range = shard.description().range();
         shard.entry().write(json);
-        // Unlike the header of an archive, this has an index and a term even if unknown: older members need them.
         json.field("version", shard.stored().version())
                 .field("range_start", range.map(ShardDescription.Range::start).orElse(null))
                 .field("range_end", range.map(ShardDescription.Range::end).orElse(null))
@@ -95,13 +91,6 @@ public record ShardBackupResult(
             List<Integer> notLed =
                     json.longValues("not_led").stream().map(Math::toIntExact).toList();
             requireEachOnce(shards, notLed, request);
-            Map<BackupStatistic, Long> statistics = BackupStatistic.read(json);
-            // A member with a release before 0.5.0 does not count, and has read everything.
-            statistics.computeIfAbsent(
-                    BackupStatistic.READ_BYTES,
-                    any -> shards.stream()
-                            .mapToLong(shard -> shard.entry().rawBytes())
-                            .sum());
             return new ShardBackupResult(
                     new TableDescription(
                             table.string("description"),
@@ -111,9 +100,8 @@ public record ShardBackupResult(
                     shards,
                     notLed,
                     json.optionalBoolean("opened").orElse(true),
-                    statistics,
+                    BackupStatistic.read(json),
                     json.optionalStrings("explanations").orElse(List.of()),
-                    json.optionalString("snapshot"),
                     json.optionalStrings("warnings").orElse(List.of()));
         } catch (JsonFormatException | ArithmeticException | DateTimeException e) {
             throw new IllegalArgumentException("report: " + e.getMessage(), e);
@@ -147,11 +135,11 @@ public record ShardBackupResult(
                 .map(shard -> new WrittenShard(
                         change.apply(shard.entry()), shard.description(), shard.stored(), shard.snapshotAt()))
                 .toList();
-        return new ShardBackupResult(table, changed, notLed, opened, statistics, explanations, snapshot, warnings);
+        return new ShardBackupResult(table, changed, notLed, opened, statistics, explanations, warnings);
     }
 
     ShardBackupResult withWarnings(List<String> all) {
-        return new ShardBackupResult(table, shards, notLed, opened, statistics, explanations, snapshot, all);
+        return new ShardBackupResult(table, shards, notLed, opened, statistics, explanations, all);
     }
 
     /**
@@ -160,7 +148,7 @@ public record ShardBackupResult(
      * @param entry the shard's entry in the manifest
      * @param description describes the shard in the snapshot
      * @param stored the archive, as the store described it after the write
-     * @param snapshotAt when its snapshot was begun; empty for a test restore, and from a member with an earlier version
+     * @param snapshotAt when its snapshot was begun; empty for a test restore, and in a result that an earlier release has stored
      */
     public record WrittenShard(
             ManifestShard entry, ShardDescription description, StoredObject stored, Optional<Instant> snapshotAt) {

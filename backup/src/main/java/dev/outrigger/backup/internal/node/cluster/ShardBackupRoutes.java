@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.node.cluster;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.node.cluster.engine.EngineSource;
 import dev.outrigger.backup.internal.node.http.BackupRequestBody;
 import dev.outrigger.backup.internal.node.http.BackupRoutes;
@@ -40,7 +41,10 @@ final class ShardBackupRoutes {
             .optional("snapshot", JsonSchema.string(), "The name of the attempt at the table, for the host.")
             .optional("one_cut", JsonSchema.bool(), "True if all shards of the table must be from that attempt.")
             .optional("rehearsal", JsonSchema.bool(), "True to run a test restore of the shards instead.")
-            .optional(EncryptionQuery.FIELD, JsonSchema.bool(), "True to ask only whether the member encrypts.");
+            .optional(
+                    EncryptionQuery.FIELD,
+                    JsonSchema.bool(),
+                    "True to ask only whether the member encrypts. Of the other fields, only backup_id is needed then.");
 
     private static final Operation OPERATION = Operation.of(BackupRoutes.TAG)
             .details("The coordinator of a cluster backup calls this route, so do not call it yourself. A repeated"
@@ -60,7 +64,8 @@ final class ShardBackupRoutes {
             .error(403, "The location is outside the allowed roots of this member.")
             .error(
                     409,
-                    "The lock file of the backup is missing or does not match the request, or the member has other recipients.")
+                    "The lock file of the backup is missing or does not match the request, or the member has other recipients"
+                            + " or another version of the protocol between members.")
             .error(422, "The member has no key for the test restore.")
             .error(501, "The store does not support conditional writes.")
             .error(503, "The node is starting or draining.");
@@ -70,7 +75,8 @@ final class ShardBackupRoutes {
     private static final Operation PREPARATION = Operation.of(BackupRoutes.TAG)
             .details("The coordinator of a cluster backup calls this route before it repeats a snapshot of the whole"
                     + " cluster, so do not call it yourself. Only a member with ClusterSnapshots has parts to remove.")
-            .responses(200, "The parts are gone, or backup-upkeep names them.", Response.JSON, JsonSchema.object());
+            .responses(200, "The parts are gone, or backup-upkeep names them.", Response.JSON, JsonSchema.object())
+            .error(409, "The member has another version of the protocol between members.");
 
     private ShardBackupRoutes() {}
 
@@ -100,11 +106,12 @@ final class ShardBackupRoutes {
             Request request, Supplier<byte[]> encryption, ShardBackupHandler shardHandler, JobResponse jobResponse)
             throws IOException, RejectedRequestException {
         JsonObject body = ErrorMapping.parse(() -> BackupRequestBody.object(request));
-        ShardBackupRequest shardRequest = ErrorMapping.parse(() -> ShardBackupRequest.of(body));
         if (ErrorMapping.parse(() -> EncryptionQuery.isQuestion(body))) {
-            request.notes().operation("ask for recipients before backup " + shardRequest.backup());
+            BackupId backup = ErrorMapping.parse(() -> new BackupId(body.string("backup_id")));
+            request.notes().operation("ask for recipients before backup " + backup);
             return Response.json(200, encryption.get());
         }
+        ShardBackupRequest shardRequest = ErrorMapping.parse(() -> ShardBackupRequest.of(body));
         jobResponse.requireAccepting();
         request.notes()
                 .operation("backup " + shardRequest.backup() + " of " + shardRequest.table())

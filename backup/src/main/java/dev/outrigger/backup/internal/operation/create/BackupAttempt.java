@@ -239,7 +239,13 @@ public final class BackupAttempt {
         if (guard.isEmpty() || repository.files().recipients().encrypt()) {
             return repository.index().entries(context.writer());
         }
-        List<MemberEncryption> members = writer.askMembers(request); // First, since it may take seconds.
+        List<MemberEncryption> members;
+        try {
+            members = writer.askMembers(request); // First, since it may take seconds.
+        } catch (BackupConflictException e) {
+            abort();
+            throw e;
+        }
         ParallelRequest<List<WriterIndexEntry>> index =
                 new ParallelRequest<>(() -> repository.index().entries(context.writer()));
         ParallelRequest<Optional<BackupLockRecord>> lock = new ParallelRequest<>(this::ownLock);

@@ -21,8 +21,12 @@ public interface TableWriter {
     /** Returns the id under which a new attempt holds the lock of its backup. */
     String newAttemptId(BackupContext context);
 
-    /** Asks the other members whether they encrypt, and returns the answers of those that give one. */
-    default List<MemberEncryption> askMembers(BackupRequest request) throws IOException {
+    /**
+     * Asks the other members whether they encrypt, and returns the answers of those that give one.
+     *
+     * @throws BackupConflictException if the answer of a member cannot be trusted
+     */
+    default List<MemberEncryption> askMembers(BackupRequest request) throws IOException, BackupConflictException {
         return List.of();
     }
 

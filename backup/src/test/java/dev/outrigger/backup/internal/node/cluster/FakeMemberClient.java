@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 /**
  * Members that write shards on the coordinator's thread when it polls them. Each member is a process that can die. The clock advances when
@@ -52,9 +51,6 @@ final class FakeMemberClient implements MemberClient {
     private Runnable onStep = () -> {};
     private final Map<NodeAddress, Consumer<ShardBackupRequest>> firstRequestHandlers = new HashMap<>();
     private Instant now = Instant.parse("2026-11-21T12:00:00Z");
-
-    /** Changes each result on its way to the coordinator. */
-    UnaryOperator<ShardBackupResult> results = result -> result;
 
     FakeMemberClient(ClusterBackupFixture fixture) {
         this.fixture = fixture;
@@ -200,7 +196,7 @@ final class FakeMemberClient implements MemberClient {
                     earlier(job),
                     lastLocks.computeIfAbsent(job.member, any -> new LastReadLock()));
             try {
-                job.progress = new Done(results.apply(backup.run(SnapshotSpaceLimit.unlimited())));
+                job.progress = new Done(backup.run(SnapshotSpaceLimit.unlimited()));
             } finally {
                 job.written = backup.written();
             }

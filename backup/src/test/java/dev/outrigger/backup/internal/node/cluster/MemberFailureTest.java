@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -42,7 +43,9 @@ class MemberFailureTest {
     void causeAndRemedySurviveEachCutDespiteLongNames() {
         String error = "Cannot read file " + "f".repeat(600) + " of table " + "t".repeat(250)
                 + ": permission is denied." + " A detail follows.".repeat(40) + " Check the owner.";
-        String refusal = new PeerClient.Response(409, JsonWriter.object(json -> json.field("error", error))).error();
+        String refusal = new PeerClient.Response(
+                        409, JsonWriter.object(json -> json.field("error", error)), Optional.empty())
+                .error();
 
         for (String received : new String[] {refusal, errorOfJob(error)}) {
             assertThat(errorOfJob(ShardAssignments.describe(new NodeAddress("m".repeat(255)), received)))
@@ -109,7 +112,9 @@ class MemberFailureTest {
 
     @Test
     void aRejectedTokenIsToldFromAProxyThatFails() {
-        assertThat(new PeerClient.Response(401, new byte[0]).error()).contains("does not accept the credentials");
-        assertThat(new PeerClient.Response(502, new byte[0]).error()).contains("status 502", "proxy");
+        assertThat(new PeerClient.Response(401, new byte[0], Optional.empty()).error())
+                .contains("does not accept the credentials");
+        assertThat(new PeerClient.Response(502, new byte[0], Optional.empty()).error())
+                .contains("status 502", "proxy");
     }
 }

@@ -259,14 +259,6 @@ class OneCutTest {
     }
 
     @Test
-    void aMemberThatDoesNotConfirmTheCutFailsItsTable() throws Exception {
-        fixture.members.results = result -> new ShardBackupResult(result.table(), result.shards(), result.notLed());
-        assertThat(backUp().tables())
-                .hasSize(2)
-                .allSatisfy(table -> assertThat(table.error().orElseThrow()).contains("Upgrade that member"));
-    }
-
-    @Test
     void aMemberThatNeedsACutRefusesACoordinatorThatTakesNone() throws Exception {
         fixture.sources = source -> new Tagging(source, false);
         BackupAttempt coordinator = fixture.coordinator(FaultInjector.none());

@@ -40,6 +40,10 @@ class PeerHttpClientTest {
             requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + body + " "
                     + exchange.getRequestHeaders().getFirst("Authorization") + " "
                     + exchange.getRequestHeaders().getFirst("Content-Type"));
+            exchange.getResponseHeaders()
+                    .set(
+                            MemberProtocol.HEADER,
+                            "echo " + exchange.getRequestHeaders().getFirst(MemberProtocol.HEADER));
             exchange.getResponseHeaders().set("Location", "http://127.0.0.1:1/");
             exchange.getResponseHeaders().set("Connection", "close"); // A sidecar sends this header too.
             exchange.sendResponseHeaders(status, answer.length);
@@ -67,6 +71,7 @@ class PeerHttpClientTest {
                 new PeerHttpClient(PeerAccess.of(PeerCredentials.ofToken(() -> SecretValue.of("t0ken"))));
         PeerClient.Response read = peers.send(url("/ops/"), "/api/v1/jobs/7", new byte[0]);
         assertThat(read.status()).isEqualTo(200);
+        assertThat(read.version()).contains("echo " + MemberProtocol.VERSION);
         assertThat(read.json().longValue("a")).isEqualTo(1);
         peers.send(url(""), "/api/v1/backup/shards", "{}".getBytes(UTF_8));
         assertThat(requests)
