@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.manifest.HostProduct;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
@@ -19,10 +20,12 @@ import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
+import dev.outrigger.backup.internal.operation.create.AttemptGuards;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.LocalTableWriter;
+import dev.outrigger.backup.internal.operation.create.RestoreFence;
 import dev.outrigger.backup.internal.operation.deletion.CleanupResult;
 import dev.outrigger.backup.internal.operation.deletion.LocationCleanup;
 import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
@@ -107,7 +110,7 @@ public final class TestLocation {
 
     /** Makes a backup, one hour after the previous one. */
     public BackupOutcome backup(String id, String... names) throws Exception {
-        return attempt(store, NODE, id, "token-" + backups, new RecordingControl(), names)
+        return attempt(store, NODE, id, "token-" + backups, new RecordingControl(), AttemptGuards.NONE, names)
                 .run();
     }
 
@@ -117,7 +120,13 @@ public final class TestLocation {
     }
 
     public BackupAttempt attempt(MemoryStore through, String node, String id, JobControl control, String... names) {
-        return attempt(through, node, id, "token-of-" + id, control, names);
+        return attempt(through, node, id, "token-of-" + id, control, AttemptGuards.NONE, names);
+    }
+
+    /** Returns an attempt at all tables whose manifest gets a stamp. */
+    public BackupAttempt stampedAttempt(MemoryStore through, String id, LineageStamp stamp) {
+        AttemptGuards guards = new AttemptGuards(Optional.empty(), job -> false, Optional.of(stamp), RestoreFence.NONE);
+        return attempt(through, NODE, id, "token-of-" + id, new RecordingControl(), guards);
     }
 
     /** Simulates a writer that dies after an operation, such as {@code COMMIT shard-0-users-b1.tar.zst}. */
@@ -129,7 +138,13 @@ public final class TestLocation {
     }
 
     private BackupAttempt attempt(
-            MemoryStore through, String node, String id, String token, JobControl control, String... names) {
+            MemoryStore through,
+            String node,
+            String id,
+            String token,
+            JobControl control,
+            AttemptGuards guards,
+            String... names) {
         BackupContext writer = context(node, Throttle.NONE, 1);
         BackupRequest request = new BackupRequest(
                 new BackupId(id),
@@ -146,7 +161,8 @@ public final class TestLocation {
                 repository(through),
                 new StoreCapabilities(true, true),
                 "job-" + id,
-                control);
+                control,
+                guards);
     }
 
     public BackupContext context() {

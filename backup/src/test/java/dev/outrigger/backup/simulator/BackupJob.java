@@ -4,11 +4,14 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.node.cluster.ClusterTableBackup;
+import dev.outrigger.backup.internal.operation.create.AttemptGuards;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
+import dev.outrigger.backup.internal.operation.create.ClearTextGuard;
 import dev.outrigger.backup.internal.operation.create.CrossAttemptState;
 import dev.outrigger.backup.internal.operation.create.LocalTableWriter;
+import dev.outrigger.backup.internal.operation.create.RestoreFence;
 import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreCapabilities;
@@ -63,6 +66,12 @@ final class BackupJob extends SimulatedJob {
             process = node.newProcess(boot);
             snapshots = new CrossAttemptState();
         }
+        Optional<ClearTextGuard> guard = simulation.lostRecipients().guard(this, store);
+        // A node aborts a backup that spans a restore, so a backup that has begun under a notice stays an interim one.
+        stamp = simulation
+                .losses()
+                .stamp(node.writer.name(), request.tables().isEmpty())
+                .or(() -> stamp);
         BackupAttempt attempt = new BackupAttempt(
                 process,
                 node.writer.isCluster()
@@ -72,14 +81,8 @@ final class BackupJob extends SimulatedJob {
                 boot.retrying(keys.repository(store), control()),
                 new StoreCapabilities(true, true),
                 id,
-                control());
-        simulation.lostRecipients().guard(this, store).ifPresent(attempt::guardBy);
-        // A node aborts a backup that spans a restore, so a backup that has begun under a notice stays an interim one.
-        stamp = simulation
-                .losses()
-                .stamp(node.writer.name(), request.tables().isEmpty())
-                .or(() -> stamp);
-        stamp.ifPresent(attempt::stampWith);
+                control(),
+                new AttemptGuards(guard, job -> false, stamp, RestoreFence.NONE));
         return last
                 ? attempt::abort
                 : () -> {

@@ -6,11 +6,13 @@ import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.job.queue.JobErrors;
 import dev.outrigger.backup.internal.job.queue.JobSubject;
 import dev.outrigger.backup.internal.job.queue.JobSubject.Role;
 import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.job.result.BackupResult;
+import dev.outrigger.backup.internal.operation.create.AttemptGuards;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
@@ -144,14 +146,19 @@ public final class BackupTask extends JobAttempt {
         Retries.Condition limit = snapshots.space().begin(control.task().id(), control);
         try (limit;
                 BackupRepository repository = services.repositories().open(request.location(), control)) {
-            BackupAttempt attempt = at(repository);
-            guard.ifPresent(attempt::guardBy);
-            attempt.avoidSeriesOf(job -> storedBackups.writerState(job) == LockOwnerState.UNKNOWN);
+            services.repositories().capabilities(repository); // A store that is refused must not use up a stamp.
             // Does not retry, because this call holds a lock that routes and health checks need.
-            attempt.stampWith(services.replacement()
+            LineageStamp stamp = services.replacement()
                     .beforeBackup(
                             repository.retrying(Retries.none(control)),
-                            request.tables().isEmpty()));
+                            request.tables().isEmpty());
+            BackupAttempt attempt = at(
+                    repository,
+                    new AttemptGuards(
+                            guard,
+                            job -> storedBackups.writerState(job) == LockOwnerState.UNKNOWN,
+                            Optional.of(stamp),
+                            turn));
             services.missing().share();
             hasLookedForLast = services.missing().lookAt(repository.retrying(Retries.none(control)));
             BackupOutcome outcome = runInTurn(attempt, snapshots);
@@ -175,7 +182,7 @@ public final class BackupTask extends JobAttempt {
 
     private BackupOutcome runInTurn(BackupAttempt attempt, CrossAttemptState snapshots)
             throws IOException, BackupConflictException, TaskFailure {
-        attempt.fenceBy(turn);
+
         try {
             return attempt.run(snapshots);
         } catch (JobStoppedException e) {
@@ -217,7 +224,8 @@ public final class BackupTask extends JobAttempt {
         services.order().release(control.task().id());
     }
 
-    private BackupAttempt at(BackupRepository repository) throws IOException, RejectedRequestException {
+    private BackupAttempt at(BackupRepository repository, AttemptGuards guards)
+            throws IOException, RejectedRequestException {
         return new BackupAttempt(
                 services.backup(),
                 writer,
@@ -225,7 +233,8 @@ public final class BackupTask extends JobAttempt {
                 repository,
                 services.repositories().capabilities(repository),
                 control.task().id().value(),
-                control);
+                control,
+                guards);
     }
 
     /** Adds the error of the first table, since alerts and the list of jobs show only the error of the job. */
@@ -255,7 +264,7 @@ public final class BackupTask extends JobAttempt {
         // A rejected attempt cannot use its location, and a stopped one has removed its files itself.
         if (!(failure instanceof RejectedRequestException || failure instanceof JobStoppedException)) {
             try (BackupRepository repository = services.repositories().open(request.location())) {
-                at(repository).abort();
+                at(repository, AttemptGuards.NONE).abort();
             } catch (IOException | RejectedRequestException | RuntimeException | Error e) {
                 LOG.warn("Some files of backup {} may remain; a cleanup removes them later", request.id(), e);
                 JobServices.followUp(request.location(), storedBackups::submitCleanupLater);

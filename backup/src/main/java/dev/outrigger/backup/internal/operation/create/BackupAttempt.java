@@ -8,7 +8,6 @@ import dev.outrigger.backup.internal.format.manifest.BackupLockRecord.LockedTabl
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.IncrementalSummary;
-import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
@@ -39,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -71,17 +69,13 @@ public final class BackupAttempt {
     private final BackupCommit backupCommit;
     private final TableWriter writer;
     private final String attemptId;
+    private final AttemptGuards guards;
 
     /** The fence may change its date. */
     private BackupRequest request;
 
     /** Set when the attempt begins. */
     private CrossAttemptState snapshots = new CrossAttemptState();
-
-    private Optional<ClearTextGuard> guard = Optional.empty();
-    private Optional<LineageStamp> stamp = Optional.empty();
-    private RestoreFence fence = RestoreFence.NONE;
-    private Predicate<BackupLockRecord> isOfUnknownJob = lock -> false;
 
     public BackupAttempt(
             BackupContext context,
@@ -90,7 +84,9 @@ public final class BackupAttempt {
             BackupRepository repository,
             StoreCapabilities capabilities,
             String jobId,
-            JobControl control) {
+            JobControl control,
+            AttemptGuards guards) {
+        this.guards = guards;
         this.context = context;
         this.writer = writer;
         this.attemptId = writer.newAttemptId(context);
@@ -100,28 +96,6 @@ public final class BackupAttempt {
         this.jobId = jobId;
         this.control = control;
         this.backupCommit = repository.commitOf(request.id(), context);
-    }
-
-    /** Makes the backup avoid any series that has an unfinished backup of a job unknown to this node. Called before the attempt runs. */
-    public void avoidSeriesOf(Predicate<String> isUnknownJob) {
-        Predicate<BackupLockRecord> shouldBeKnown =
-                lock -> writer.isOnlyNode() || lock.nodeId().equals(context.nodeId());
-        isOfUnknownJob = shouldBeKnown.and(lock -> isUnknownJob.test(lock.jobId()));
-    }
-
-    /** Lets a guard refuse the backup if this node has no recipients. Called before the attempt runs. */
-    public void guardBy(ClearTextGuard newGuard) {
-        guard = Optional.of(newGuard);
-    }
-
-    /** Sets what the manifest says about the data of the node. Called before the attempt runs. */
-    public void stampWith(LineageStamp newStamp) {
-        stamp = Optional.of(newStamp);
-    }
-
-    /** Lets restores stop the backup. Called before the attempt runs. */
-    public void fenceBy(RestoreFence newFence) {
-        fence = newFence;
     }
 
     /** Writes the backup as {@link #run(CrossAttemptState)} does, and keeps no snapshot for another attempt. */
@@ -147,7 +121,7 @@ public final class BackupAttempt {
         snapshots = kept;
         Optional<Manifest> existing = existing();
         if (existing.isEmpty()) {
-            request = fence.beforeReading(request, () -> ownLock().isPresent());
+            request = guards.fence().beforeReading(request, () -> ownLock().isPresent());
             List<WriterIndexEntry> index = admit();
             BackupLock lock = acquireLock(WriterIndex.next(index));
             existing = existing(); // Committed and unlocked between the first read and the lock.
@@ -164,7 +138,7 @@ public final class BackupAttempt {
             repository.index().add(context.writer(), lock.sequence(), request.id());
             AttemptContext attempt = new AttemptContext(
                     context, request, repository, lock, snapshots, bases, new BackupSizeReporter(control), control);
-            IncrementalBackupSteps series = new IncrementalBackupSteps(attempt, index, isOfUnknownJob);
+            IncrementalBackupSteps series = new IncrementalBackupSteps(attempt, index, this::isOfUnknownJob);
             PreCommitFileCheck check = new PreCommitFileCheck(attempt);
             List<ManifestTable> tables;
             do { // Repeats only in a new series, which has no backup that could be damaged.
@@ -178,7 +152,7 @@ public final class BackupAttempt {
             }
             Optional<Instant> lockedUntil = check.lockedUntil();
             control.throwIfStopped();
-            fence.beforeCommit();
+            guards.fence().beforeCommit();
             Manifest manifest = newManifest(tables, lock.sequence(), lockedUntil);
             Manifest decided = commit(manifest);
             BackupOutcome outcome = outcome(decided);
@@ -197,6 +171,11 @@ public final class BackupAttempt {
             abort();
             throw e;
         }
+    }
+
+    private boolean isOfUnknownJob(BackupLockRecord lock) {
+        boolean shouldBeKnown = writer.isOnlyNode() || lock.nodeId().equals(context.nodeId());
+        return shouldBeKnown && guards.isUnknownJob().test(lock.jobId());
     }
 
     private void recordCompleted(BackupLock lock) {
@@ -236,7 +215,7 @@ public final class BackupAttempt {
 
     /** Returns the index of the writer, unless the guard refuses. */
     private List<WriterIndexEntry> admit() throws IOException, BackupConflictException {
-        if (guard.isEmpty() || repository.files().recipients().encrypt()) {
+        if (guards.clearText().isEmpty() || repository.files().recipients().encrypt()) {
             return repository.index().entries(context.writer());
         }
         List<MemberEncryption> members;
@@ -250,7 +229,8 @@ public final class BackupAttempt {
                 new ParallelRequest<>(() -> repository.index().entries(context.writer()));
         ParallelRequest<Optional<BackupLockRecord>> lock = new ParallelRequest<>(this::ownLock);
         repository.requests().all(index, lock);
-        Optional<String> refusal = guard.get().refusal(request, repository, members, index.get(), lock.get());
+        Optional<String> refusal =
+                guards.clearText().get().refusal(request, repository, members, index.get(), lock.get());
         if (refusal.isPresent()) {
             abort();
             throw new BackupConflictException(refusal.get());
@@ -343,7 +323,7 @@ public final class BackupAttempt {
                         context.writer(),
                         sequence,
                         request.rule(),
-                        stamp.map(begun -> context.ownership().atCommit(begun, request.location())))),
+                        guards.stamp().map(begun -> context.ownership().atCommit(begun, request.location())))),
                 context.product(),
                 request.token(),
                 complete ? ManifestStatus.COMPLETED : ManifestStatus.PARTIAL,

@@ -23,6 +23,7 @@ import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.operation.create.AttemptGuards;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.spi.BackupSource;
@@ -158,7 +159,8 @@ final class ClusterBackupFixture {
                 repository(store),
                 new StoreCapabilities(true, true),
                 "job-1",
-                control);
+                control,
+                AttemptGuards.NONE);
     }
 
     /** Returns the log index that a member has applied. Its files contain it. */

@@ -21,6 +21,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.names.PieceGroupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.format.names.RuleName;
+import dev.outrigger.backup.internal.operation.create.AttemptGuards;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
@@ -382,7 +383,8 @@ class ClusterTableBackupTest {
                 repository(fixture.sharedStore),
                 new StoreCapabilities(true, true),
                 "job-1",
-                fixture.control);
+                fixture.control,
+                AttemptGuards.NONE);
         BackupOutcome outcome = attempt.run();
         assertThat(outcome.tables())
                 .extracting(ManifestTable::error)

@@ -149,7 +149,8 @@ class BackupConflictTest {
                     repository(store),
                     new StoreCapabilities(true, true),
                     "job-1",
-                    new RecordingControl());
+                    new RecordingControl(),
+                    AttemptGuards.NONE);
             try {
                 assertThat(attempt.run().status()).isEqualTo("completed");
                 fixture.assertCompleteWithoutLeftovers("given up too late");
@@ -214,7 +215,8 @@ class BackupConflictTest {
                 repository(store),
                 new StoreCapabilities(true, true),
                 "job-1",
-                new RecordingControl());
+                new RecordingControl(),
+                AttemptGuards.NONE);
         assertThatThrownBy(attempt::run).isInstanceOf(IOException.class);
         assertThat(fixture.backup.names()).hasSize(7);
         fixture.sharedStore.delete(MANIFEST);
@@ -307,6 +309,7 @@ class BackupConflictTest {
                 repository(store),
                 new StoreCapabilities(true, true),
                 "job-1",
-                new RecordingControl());
+                new RecordingControl(),
+                AttemptGuards.NONE);
     }
 }

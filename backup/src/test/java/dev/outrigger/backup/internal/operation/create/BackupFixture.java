@@ -118,7 +118,8 @@ final class BackupFixture {
                 repository(store),
                 new StoreCapabilities(true, true),
                 "job-1",
-                control);
+                control,
+                AttemptGuards.NONE);
     }
 
     /** Stops the faults. */

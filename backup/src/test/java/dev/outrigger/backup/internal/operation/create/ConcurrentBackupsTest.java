@@ -75,7 +75,8 @@ class ConcurrentBackupsTest {
                 repository(store),
                 new StoreCapabilities(true, true),
                 "job-" + node,
-                new RecordingControl());
+                new RecordingControl(),
+                AttemptGuards.NONE);
     }
 
     private static Set<String> files(String id, String... tables) {
@@ -211,7 +212,8 @@ class ConcurrentBackupsTest {
                             repository(store),
                             new StoreCapabilities(true, true),
                             "job",
-                            new RecordingControl())
+                            new RecordingControl(),
+                            AttemptGuards.NONE)
                     .run();
             assertThat(hook.hasSeenTwoAtOnce()).as("written: " + written).isTrue();
         }

@@ -126,7 +126,8 @@ class FaultyBackupSourceTest {
                         repository(fixture.sharedStore.newClient()),
                         new StoreCapabilities(true, true),
                         "job-1",
-                        new RecordingControl())
+                        new RecordingControl(),
+                        AttemptGuards.NONE)
                 .run();
     }
 

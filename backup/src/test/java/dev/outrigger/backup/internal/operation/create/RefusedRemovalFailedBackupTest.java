@@ -64,7 +64,8 @@ class RefusedRemovalFailedBackupTest {
                         TestRepository.repository(store),
                         new StoreCapabilities(true, true),
                         "job-1",
-                        new RecordingControl())
+                        new RecordingControl(),
+                        AttemptGuards.NONE)
                 .run();
     }
 

@@ -166,7 +166,8 @@ final class SkippingNode {
                 repository,
                 new StoreCapabilities(true, true),
                 "job-" + backups,
-                isMember ? coordinator : control);
+                isMember ? coordinator : control,
+                AttemptGuards.NONE);
     }
 
     /** Begins the next backup, and cancels it just before its commit. */

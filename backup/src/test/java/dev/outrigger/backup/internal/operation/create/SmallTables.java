@@ -140,7 +140,8 @@ final class SmallTables implements BackupSource {
                 TestRepository.repository(store),
                 new StoreCapabilities(true, true),
                 "job-" + id,
-                control);
+                control,
+                AttemptGuards.NONE);
         Callable<BackupOutcome> job = () -> attempt.run(kept);
         callers.clear();
         return new ParallelCalls("job", 1).run(List.of(job)).get(0);

@@ -49,7 +49,8 @@ class StoppedBackupTest {
                 repository(store),
                 new StoreCapabilities(true, true),
                 "job-1",
-                control);
+                control,
+                AttemptGuards.NONE);
     }
 
     private int checks() throws Exception {

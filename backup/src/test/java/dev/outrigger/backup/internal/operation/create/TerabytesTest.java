@@ -149,7 +149,14 @@ class TerabytesTest {
                     BackupRequest.Requester.OPERATOR);
             StoreCapabilities capabilities = new StoreCapabilities(true, true);
             BackupAttempt attempt = new BackupAttempt(
-                    context, new LocalTableWriter(), request, repository, capabilities, id, JobControl.NONE);
+                    context,
+                    new LocalTableWriter(),
+                    request,
+                    repository,
+                    capabilities,
+                    id,
+                    JobControl.NONE,
+                    AttemptGuards.NONE);
             try (CrossAttemptState snapshots = new CrossAttemptState()) {
                 assertThat(attempt.run(snapshots).status()).isEqualTo("completed");
                 return snapshots.statistics().getOrDefault(BackupStatistic.READ_BYTES, 0L);

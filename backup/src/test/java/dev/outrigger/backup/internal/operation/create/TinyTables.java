@@ -141,7 +141,8 @@ final class TinyTables {
                 repository,
                 new StoreCapabilities(true, true),
                 "job-1",
-                control);
+                control,
+                AttemptGuards.NONE);
     }
 
     /** Runs an attempt of a new process, which must complete the backup and leave nothing else. */

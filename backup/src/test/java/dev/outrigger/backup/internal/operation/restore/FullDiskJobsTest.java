@@ -24,6 +24,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.operation.create.AttemptGuards;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
@@ -201,7 +202,8 @@ class FullDiskJobsTest {
                 repository(store),
                 CAPABILITIES,
                 "job-1",
-                new RecordingControl());
+                new RecordingControl(),
+                AttemptGuards.NONE);
     }
 
     /** Returns text that zstd cannot compress. */

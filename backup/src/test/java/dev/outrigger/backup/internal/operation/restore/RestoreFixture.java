@@ -25,6 +25,7 @@ import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.operation.create.AttemptGuards;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.LocalTableWriter;
@@ -110,7 +111,8 @@ public final class RestoreFixture {
                         repository(place, signer),
                         capabilities,
                         "job-1",
-                        new RecordingControl())
+                        new RecordingControl(),
+                        AttemptGuards.NONE)
                 .run();
         return tables.contents();
     }

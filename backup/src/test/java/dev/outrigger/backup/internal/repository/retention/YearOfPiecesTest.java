@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
+import dev.outrigger.backup.internal.operation.create.AttemptGuards;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.LocalTableWriter;
@@ -225,7 +226,15 @@ class YearOfPiecesTest {
                 Optional.of(TestLocation.RULE),
                 BackupRequest.Requester.OPERATOR);
         StoreCapabilities capabilities = new StoreCapabilities(true, true);
-        new BackupAttempt(context, new LocalTableWriter(), request, repository, capabilities, id, JobControl.NONE)
+        new BackupAttempt(
+                        context,
+                        new LocalTableWriter(),
+                        request,
+                        repository,
+                        capabilities,
+                        id,
+                        JobControl.NONE,
+                        AttemptGuards.NONE)
                 .run();
         numbersByBackup.put(id, List.copyOf(files.keySet()));
         Manifest manifest = location.repository(location.store).manifests().existing(new BackupId(id));

@@ -208,8 +208,9 @@ class SeriesTest {
                 Operation.CREATE,
                 "shard-0-users",
                 new StoreFullException("full", Location.parse("s3://bucket/full"), null));
-        BackupAttempt partial = location.attempt(full, "node-1", "b3");
-        partial.stampWith(
+        BackupAttempt partial = location.stampedAttempt(
+                full,
+                "b3",
                 new LineageStamp("a", 1, 2, true, LineageStamp.Doubt.NONE, false, Optional.empty(), Optional.empty()));
         assertThat(partial.run().status()).isEqualTo("partial");
 
