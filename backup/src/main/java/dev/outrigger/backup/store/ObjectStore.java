@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -28,6 +29,17 @@ public interface ObjectStore extends AutoCloseable {
 
     /** The name of the directory or prefix with the pieces of incremental backups. */
     String PIECES = "pieces";
+
+    /**
+     * Returns a store that takes the place of this one and of its pieces, for a caller that watches its long calls.
+     *
+     * @param answered called after each step of such a call, as in a listing of a million files of which none is wanted
+     * @param mustStop asked only while the store throttles: after each refusal, and throughout a wait that the store has demanded. While it
+     *     holds, a refused request gets no more attempts than any other that fails
+     */
+    default ObjectStore forCaller(Runnable answered, BooleanSupplier mustStop) {
+        return this;
+    }
 
     /**
      * Begins to write an object whose name must be free. The object exists once {@link ObjectSink#commit} has returned, and not before.
@@ -117,7 +129,7 @@ public interface ObjectStore extends AutoCloseable {
 
     /**
      * Opens an object for reading, if it exists. The stream throws {@link EOFException} if the store gives fewer bytes than the object has.
-     * A stream that can fail is {@link Resumable}.
+     * A stream that can fail is a {@link ResumingInputStream}.
      */
     Optional<InputStream> read(ObjectName name) throws IOException;
 

@@ -125,7 +125,7 @@ public final class RepositoryFactory implements BackupRepository.Opener {
         try {
             BackupRepository repository = new BackupRepository(
                     location,
-                    WaitTrackingStore.open(opener, location, maxParallelRequests, name -> countWrite(location, name)),
+                    RetryingStore.open(opener, location, maxParallelRequests, name -> countWrite(location, name)),
                     signer,
                     encryption,
                     unwrittenMarks,

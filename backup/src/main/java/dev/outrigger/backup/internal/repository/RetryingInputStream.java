@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.context.Retries.Tries;
 import dev.outrigger.backup.internal.disk.BlockInputStream;
 import dev.outrigger.backup.store.ChangedObjectException;
 import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.Resumable;
+import dev.outrigger.backup.store.ResumingInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -12,29 +12,25 @@ import java.io.InputStream;
 final class RetryingInputStream extends BlockInputStream {
 
     private final InputStream in;
-    private final Resumable source;
+
     private final RetryingRequests requests;
     private final Tries tries;
 
-    private RetryingInputStream(InputStream in, Resumable source, RetryingRequests requests, Tries tries) {
+    RetryingInputStream(InputStream in, ObjectName name, RetryingRequests requests) {
         this.in = in;
-        this.source = source;
         this.requests = requests;
-        this.tries = tries;
-    }
-
-    static InputStream of(InputStream in, ObjectName name, RetryingRequests requests) {
-        return in instanceof Resumable source
-                ? new RetryingInputStream(in, source, requests, requests.begin("read " + name))
-                : in;
+        this.tries = requests.begin("read " + name);
     }
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
+        if (!(in instanceof ResumingInputStream source)) {
+            return requests.once(() -> in.read(bytes, offset, length));
+        }
         try (tries) {
             int read = requests.repeat(tries, true, again -> {
                 if (again) {
-                    resume();
+                    resume(source);
                 }
                 return in.read(bytes, offset, length);
             });
@@ -47,7 +43,7 @@ final class RetryingInputStream extends BlockInputStream {
         }
     }
 
-    private void resume() throws IOException {
+    private void resume(ResumingInputStream source) throws IOException {
         try {
             source.resume();
         } catch (ChangedObjectException e) {
@@ -58,6 +54,9 @@ final class RetryingInputStream extends BlockInputStream {
 
     @Override
     public void close() throws IOException {
-        in.close();
+        requests.waits().call(() -> {
+            in.close();
+            return true;
+        });
     }
 }

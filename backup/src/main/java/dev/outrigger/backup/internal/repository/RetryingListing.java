@@ -14,6 +14,7 @@ import java.util.List;
  */
 final class RetryingListing implements Visitor {
 
+    private final RetryingRequests requests;
     private final Tries tries;
     private final Visitor visitor;
 
@@ -32,25 +33,28 @@ final class RetryingListing implements Visitor {
         void forEach(Visitor visitor) throws IOException;
     }
 
-    private RetryingListing(Tries tries, Visitor visitor) {
+    private RetryingListing(RetryingRequests requests, Tries tries, Visitor visitor) {
+        this.requests = requests;
         this.tries = tries;
         this.visitor = visitor;
     }
 
     static void run(RetryingRequests requests, String prefix, Listing listing, Visitor visitor) throws IOException {
         try (Tries tries = requests.begin("list " + prefix)) {
-            new RetryingListing(tries, visitor).run(requests, listing);
+            new RetryingListing(requests, tries, visitor).run(listing);
             tries.succeeded();
         }
     }
 
-    private void run(RetryingRequests requests, Listing listing) throws IOException {
+    private void run(Listing listing) throws IOException {
         while (true) {
             try {
-                if (requests.mayBeUnmounted(isRepeated)) {
-                    requests.requireWitness();
-                }
-                listing.forEach(this);
+                requests.runOnce(() -> {
+                    if (requests.mayBeUnmounted(isRepeated)) {
+                        requests.requireWitness();
+                    }
+                    listing.forEach(this);
+                });
                 return;
             } catch (StoreException e) {
                 if (isVisiting) { // The requests of the visitor have had their own retries.
@@ -74,7 +78,10 @@ final class RetryingListing implements Visitor {
         beginnings.add(name);
         tries.advanced();
         isVisiting = true;
-        visitor.visit(object);
+        requests.waits().callBack(() -> {
+            visitor.visit(object);
+            return true;
+        });
         isVisiting = false;
     }
 }

@@ -2,6 +2,9 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.context.Retries.Tries;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.disk.IoAction;
+import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.RepositoryFileName;
 import dev.outrigger.backup.store.Location;
@@ -16,15 +19,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Repeats the requests of one job at one location, and tells an outage from a bad file. For that it has a <em>witness</em>: a backup whose
- * manifest or lock the job has seen. A lock is removed only when there is a manifest, whose name never becomes free. So a store that returns
- * neither fails as a whole. Safe for use by many threads.
+ * Sends the requests of one job or client to one location, and reports each try to a {@link StoreWaitTracker}. Repeats them as the {@link Retries}
+ * allow, and tells an outage from a bad file. For that it has a <em>witness</em>: a backup whose manifest or lock the job has seen. A lock is removed
+ * only when there is a manifest, whose name never becomes free. So a store that returns neither fails as a whole. Safe for use by many threads.
  */
 final class RetryingRequests implements RequestRepeater {
 
     private final Location location;
     private final ObjectStore store;
     private final Retries retries;
+    private final StoreWaitTracker waits;
 
     /** The manifest of the witness, or its lock and then its manifest. */
     private volatile List<ObjectName> witness = List.of();
@@ -32,10 +36,39 @@ final class RetryingRequests implements RequestRepeater {
     private volatile boolean hasFailedOutside;
 
     /** @param store the store of the location, without retries */
-    RetryingRequests(Location location, ObjectStore store, Retries retries) {
+    RetryingRequests(Location location, ObjectStore store, Retries retries, StoreWaitTracker waits) {
         this.location = location;
         this.store = store;
         this.retries = retries;
+        this.waits = waits;
+    }
+
+    StoreWaitTracker waits() {
+        return waits;
+    }
+
+    boolean repeats() {
+        return retries.isEnabled();
+    }
+
+    /** Returns the requests of the same caller that are sent only once. */
+    RetryingRequests withoutRetries() {
+        return new RetryingRequests(location, store, Retries.NONE, waits);
+    }
+
+    /** Sends a request once, unless nobody waits for the work any more. */
+    <T> T once(IoCall<T> request) throws IOException {
+        if (waits.hasEnded()) {
+            throw new StoreException(StoreException.Kind.WAIT, "The store has answered too late.", "Try again.");
+        }
+        return waits.call(request::run);
+    }
+
+    void runOnce(IoAction request) throws IOException {
+        once(() -> {
+            request.run();
+            return true;
+        });
     }
 
     /** Sends a request that writes. No file can be the cause of its failure. */
@@ -81,7 +114,7 @@ final class RetryingRequests implements RequestRepeater {
 
     /** Tells whether the disk may have been unmounted: this request is a retry, one without retries has failed, or another thread waits. */
     boolean mayBeUnmounted(boolean again) {
-        return again || hasFailedOutside || retries.isWaiting();
+        return repeats() && (again || hasFailedOutside || retries.isWaiting());
     }
 
     Tries begin(String kind) {
@@ -91,8 +124,9 @@ final class RetryingRequests implements RequestRepeater {
     /** Sends a request until it succeeds, or its failure is final. */
     <T> T repeat(Tries tries, boolean fileMayFail, Request<T> request) throws IOException {
         for (boolean again = false; ; again = true) {
+            boolean isRepeated = again;
             try {
-                return request.send(again);
+                return once(() -> request.send(isRepeated));
             } catch (StoreException | EOFException e) {
                 await(tries, fileMayFail, e);
             }
@@ -101,7 +135,7 @@ final class RetryingRequests implements RequestRepeater {
 
     /** Returns when the request is due again, and throws if it is not repeated. */
     void await(Tries tries, boolean fileMayFail, IOException e) throws IOException {
-        if (!(StoreException.of(e) instanceof StoreException failure) || !failure.isWorthRepeating()) {
+        if (!repeats() || !(StoreException.of(e) instanceof StoreException failure) || !failure.isWorthRepeating()) {
             throw e;
         }
         boolean isSuspect = fileMayFail && failure.mayConcernOneObject();
@@ -130,10 +164,7 @@ final class RetryingRequests implements RequestRepeater {
 
     private boolean storeAnswers() throws IOException {
         try {
-            if (witness.isEmpty()) {
-                store.list(StoreProbe.PREFIX, "", 1);
-            }
-            requireWitness();
+            runOnce(witness.isEmpty() ? () -> store.list(StoreProbe.PREFIX, "", 1) : this::requireWitness);
             return true;
         } catch (StoreException e) {
             return e.isPermanent();

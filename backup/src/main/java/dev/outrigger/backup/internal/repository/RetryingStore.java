@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.internal.repository.RetryingListing.Listing;
 import dev.outrigger.backup.store.ChunkedBytes;
@@ -9,7 +10,6 @@ import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.PatientStore;
 import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoredObject;
@@ -19,30 +19,84 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
- * The store as one attempt at a job sees it: a request that meets an outage is repeated in place, as long as the {@link Retries} allow. Its
- * users need no code for that, since to them it is only a slow store. Safe for use by many threads.
+ * The store as one attempt at a job, or one request of a client, sees it. Each call that can block is reported to a {@link StoreWaitTracker}, also those
+ * of sinks and streams. A request that meets an outage is repeated in place, as long as the {@link Retries} allow. Its users need no code for that,
+ * since to them it is only a slow store. Safe for use by many threads.
+ *
+ * <p>Only this store waits for the end of an outage. Below it, the client of a bucket makes the few attempts of {@code S3Settings}, and paces the
+ * requests while the bucket throttles.
  */
 final class RetryingStore extends ReadForwardingStore {
 
     private final RetryingRequests requests;
+    private final int maxParallelRequests;
+    private final Consumer<ObjectName> changed;
 
-    private RetryingStore(ObjectStore store, RetryingRequests requests) {
+    private RetryingStore(
+            ObjectStore store, RetryingRequests requests, int maxParallelRequests, Consumer<ObjectName> changed) {
         super(store);
         this.requests = requests;
+        this.maxParallelRequests = maxParallelRequests;
+        this.changed = changed;
+    }
+
+    /**
+     * Opens a store without retries, for the work that this thread does.
+     *
+     * @param changed called after each write or removal of a file of the location itself, since a failed one can take effect too
+     */
+    static ObjectStore open(
+            RepositoryFactory.StoreOpener opener,
+            Location location,
+            int maxParallelRequests,
+            Consumer<ObjectName> changed)
+            throws IOException {
+        StoreWaitTracker waits = StoreWaitTracker.current();
+        return of(location, waits.call(() -> opener.open(location)), Retries.NONE, waits, maxParallelRequests, changed);
     }
 
     /** @param store is closed with the returned store. Any retries that it already has are replaced */
     static ObjectStore of(Location location, ObjectStore store, Retries retries) {
-        ObjectStore plain =
-                plain(store) instanceof PatientStore patient ? patient.hurriedBy(retries::mustHurry) : plain(store);
-        return retries.isEnabled() ? new RetryingStore(plain, new RetryingRequests(location, plain, retries)) : plain;
+        return store instanceof RetryingStore opened
+                ? of(
+                        location,
+                        opened.store,
+                        retries,
+                        opened.requests.waits(),
+                        opened.maxParallelRequests,
+                        opened.changed)
+                : of(location, store, retries, StoreWaitTracker.NONE, Integer.MAX_VALUE, name -> {});
+    }
+
+    private static ObjectStore of(
+            Location location,
+            ObjectStore store,
+            Retries retries,
+            StoreWaitTracker waits,
+            int maxParallelRequests,
+            Consumer<ObjectName> changed) {
+        // Work that nobody waits for any more is always in a hurry. The question itself shows that the store throttles.
+        ObjectStore watched = store.forCaller(waits::markActive, () -> {
+            waits.markThrottled();
+            return waits.hasEnded() || retries.mustHurry();
+        });
+        return new RetryingStore(
+                watched, new RetryingRequests(location, watched, retries, waits), maxParallelRequests, changed);
     }
 
     /** Returns a store without its retries. */
     static ObjectStore plain(ObjectStore store) {
-        return store instanceof RetryingStore retrying ? retrying.store : store;
+        return store instanceof RetryingStore retrying
+                ? new RetryingStore(
+                        retrying.store,
+                        retrying.requests.withoutRetries(),
+                        retrying.maxParallelRequests,
+                        retrying.changed)
+                : store;
     }
 
     /** Notes a failure of the {@linkplain #plain plain} store. The disk may be unmounted since, so missing files are in doubt. */
@@ -57,12 +111,15 @@ final class RetryingStore extends ReadForwardingStore {
 
     @Override
     public ObjectSink create(ObjectName name, long maxBytes) throws IOException {
-        return requests.send("create", again -> store.create(name, maxBytes, requests));
+        return new Sink(name, requests.send("create", again -> store.create(name, maxBytes, requests)));
     }
 
     @Override
     public ObjectSink createWith(ObjectName name, long maxBytes, Content content) throws IOException {
-        RequestRepeater.Request<ObjectSink> begin = again -> store.createWith(name, maxBytes, content);
+        if (!requests.repeats()) {
+            return super.createWith(name, maxBytes, content);
+        }
+        RequestRepeater.Request<ObjectSink> begin = again -> plain(this).createWith(name, maxBytes, content);
         return new RetryingSink(
                 name,
                 requests.send("create", begin),
@@ -86,8 +143,9 @@ final class RetryingStore extends ReadForwardingStore {
 
     @Override
     public StoredObject putIfAbsent(ObjectName name, byte[] content) throws IOException {
-        StoredObject written =
-                putOnce("write", name, out -> out.write(content), again -> store.putIfAbsent(name, content));
+        StoredObject written = change(
+                name,
+                () -> putOnce("write", name, out -> out.write(content), again -> store.putIfAbsent(name, content)));
         requests.exists(name);
         return written;
     }
@@ -110,7 +168,15 @@ final class RetryingStore extends ReadForwardingStore {
 
     @Override
     public StoredObject replace(ObjectName name, byte[] content) throws IOException {
-        return requests.send("replace", again -> store.replace(name, content));
+        return change(name, () -> requests.send("replace", again -> store.replace(name, content)));
+    }
+
+    private <T> T change(ObjectName name, IoCall<T> request) throws IOException {
+        try {
+            return request.run();
+        } finally {
+            changed.accept(name);
+        }
     }
 
     @Override
@@ -121,7 +187,7 @@ final class RetryingStore extends ReadForwardingStore {
     @Override
     Optional<InputStream> open(ObjectName name, IoCall<Optional<InputStream>> request) throws IOException {
         return requests.find("open " + name, again -> request.run())
-                .map(in -> RetryingInputStream.of(in, name, requests));
+                .map(in -> new RetryingInputStream(in, name, requests));
     }
 
     @Override
@@ -160,7 +226,18 @@ final class RetryingStore extends ReadForwardingStore {
 
     @Override
     public ObjectStore pieces() throws IOException {
-        return new RetryingStore(store.pieces(), requests);
+        return new RetryingStore(requests.waits().call(store::pieces), requests, maxParallelRequests, piece -> {});
+    }
+
+    @Override
+    public Function<ObjectName, Optional<StoredObject>> quickLookup() {
+        Function<ObjectName, Optional<StoredObject>> lookup = requests.waits().call(store::quickLookup);
+        return name -> requests.waits().call(() -> lookup.apply(name));
+    }
+
+    @Override
+    public int parallelRequests() {
+        return Math.min(maxParallelRequests, store.parallelRequests());
     }
 
     @Override
@@ -170,10 +247,12 @@ final class RetryingStore extends ReadForwardingStore {
 
     @Override
     public void delete(ObjectName name) throws IOException {
-        requests.ask("delete " + name, again -> {
-            store.delete(name);
-            return true;
-        });
+        change(
+                name,
+                () -> requests.ask("delete " + name, again -> {
+                    store.delete(name);
+                    return true;
+                }));
     }
 
     @Override
@@ -197,6 +276,37 @@ final class RetryingStore extends ReadForwardingStore {
     /** Probes without retries, since routes and health checks wait for a running probe. */
     @Override
     public StoreCapabilities probe(String owner) throws IOException {
-        return store.probe(owner);
+        return requests.once(() -> store.probe(owner));
+    }
+
+    /** Reports the calls of a sink, which repeats its requests itself. */
+    private final class Sink extends ObjectSink {
+
+        private final ObjectName file;
+        private final ObjectSink sink;
+
+        Sink(ObjectName name, ObjectSink sink) {
+            super(name);
+            this.file = name;
+            this.sink = sink;
+        }
+
+        @Override
+        protected void append(byte[] bytes, int offset, int length) throws IOException {
+            requests.runOnce(() -> sink.write(bytes, offset, length));
+        }
+
+        @Override
+        protected StoredObject complete() throws IOException {
+            return change(file, () -> requests.once(sink::commit));
+        }
+
+        @Override
+        protected void release(boolean committed) throws IOException {
+            requests.waits().call(() -> {
+                sink.close();
+                return true;
+            });
+        }
     }
 }

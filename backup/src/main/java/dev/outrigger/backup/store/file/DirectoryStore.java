@@ -12,8 +12,8 @@ import dev.outrigger.backup.store.ObjectExistsException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.ReportingStore;
 import dev.outrigger.backup.store.RequestRepeater;
+import dev.outrigger.backup.store.ResumingInputStream;
 import dev.outrigger.backup.store.SmallContent;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoreException;
@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -53,7 +54,7 @@ import java.util.stream.Collectors;
  * the file is renamed instead. Then the directory is forced to the disk. Symbolic links at an object's name are not followed.
  * Each operation resolves the directory again and checks it against the roots.
  */
-public final class DirectoryStore implements ReportingStore {
+public final class DirectoryStore implements ObjectStore {
 
     /** Requests run in parallel because the directory may be on a network file system. */
     static final int PARALLEL_REQUESTS = 16;
@@ -99,7 +100,7 @@ public final class DirectoryStore implements ReportingStore {
     }
 
     @Override
-    public ObjectStore reportingTo(Runnable listener) {
+    public ObjectStore forCaller(Runnable listener, BooleanSupplier mustStop) {
         return new DirectoryStore(location, allowedLocations, links, calls, listener);
     }
 
@@ -167,7 +168,7 @@ public final class DirectoryStore implements ReportingStore {
         try {
             directory = call(Access.READ, this::currentDirectory);
         } catch (IOException e) {
-            return ReportingStore.super.quickLookup();
+            return ObjectStore.super.quickLookup();
         }
         return name -> {
             try {
@@ -196,8 +197,8 @@ public final class DirectoryStore implements ReportingStore {
             return Optional.empty();
         }
         try {
-            return Optional.of(
-                    new ReopenableFileReader(openAt(name, file, 0), position -> reopen(name, version.get(), position)));
+            return Optional.of(new ResumingInputStream(
+                    openAt(name, file, 0), position -> reopen(name, version.get(), position), 1));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }

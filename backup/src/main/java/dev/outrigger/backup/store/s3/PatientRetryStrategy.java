@@ -49,7 +49,7 @@ record PatientRetryStrategy(RetryStrategy sdk) implements RetryStrategy {
     private static final ThreadLocal<@Nullable Caller> CALLER = new ThreadLocal<>();
 
     /**
-     * @param mustStop see {@link dev.outrigger.backup.store.PatientStore#hurriedBy}
+     * @param mustStop see {@link dev.outrigger.backup.store.ObjectStore#forCaller}
      * @param witness asked for more patience when the status 503 has used up all attempts; zero if the store is down. May send a request
      */
     record Caller(AdaptiveRateLimiter limiter, BooleanSupplier mustStop, Supplier<Duration> witness) {

@@ -2,7 +2,6 @@ package dev.outrigger.backup.store.s3;
 
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.PatientStore;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
@@ -30,7 +29,7 @@ import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
  *
  * @param connection shared with other locations
  * @param answered called when a request has succeeded
- * @param mustStop see {@link PatientStore#hurriedBy}
+ * @param mustStop see {@link ObjectStore#forCaller}
  */
 record S3Bucket(S3Connection connection, S3Location location, Runnable answered, BooleanSupplier mustStop) {
 

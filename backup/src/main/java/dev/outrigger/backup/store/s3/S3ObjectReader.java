@@ -4,7 +4,7 @@ import dev.outrigger.backup.store.ArchivedObjectsException;
 import dev.outrigger.backup.store.ChangedObjectException;
 import dev.outrigger.backup.store.ExactInputStream;
 import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.Resumable;
+import dev.outrigger.backup.store.ResumingInputStream;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
 import dev.outrigger.backup.store.StoredObject;
@@ -18,7 +18,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 
 /** Reads one version of an object from any position. Immutable. */
-final class S3ObjectReader implements Resumable.Source {
+final class S3ObjectReader implements ResumingInputStream.Source {
 
     private final S3Bucket bucket;
     private final StoredObject object;
@@ -74,7 +74,6 @@ final class S3ObjectReader implements Resumable.Source {
     private static InputStream resuming(
             S3Bucket bucket, StoredObject object, ResponseInputStream<GetObjectResponse> content) {
         return new ResumingInputStream(
-                object,
                 new ExactInputStream(content, object, 0, content::abort),
                 new S3ObjectReader(bucket, object, content.response().eTag()),
                 bucket.connection().settings().attempts());
@@ -94,6 +93,11 @@ final class S3ObjectReader implements Resumable.Source {
             content.abort();
             throw StoreException.of(e);
         }
+    }
+
+    @Override
+    public void backOff(int attempt) throws IOException {
+        S3Bucket.backOff(attempt);
     }
 
     private ResponseInputStream<GetObjectResponse> request(long position) throws IOException {

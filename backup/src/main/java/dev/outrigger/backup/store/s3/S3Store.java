@@ -12,8 +12,6 @@ import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStatus;
 import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.backup.store.ObjectStore.Protection;
-import dev.outrigger.backup.store.PatientStore;
-import dev.outrigger.backup.store.ReportingStore;
 import dev.outrigger.backup.store.RequestRepeater;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.SmallContent;
@@ -46,7 +44,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  * Stores objects in a bucket, with keys of a prefix, a slash and a name. Every write has an MD5 checksum, and is conditional if it must not
  * replace an object. If a response is lost, the store reads the object's metadata to find out whether the write took effect.
  */
-public final class S3Store implements ReportingStore, PatientStore {
+public final class S3Store implements ObjectStore {
 
     /** Requests run in parallel because each takes about 20 ms, and there can be 10,000 shards. */
     static final int MAX_PARALLEL_REQUESTS = 32;
@@ -69,13 +67,8 @@ public final class S3Store implements ReportingStore, PatientStore {
     }
 
     @Override
-    public ObjectStore reportingTo(Runnable answered) {
-        return new S3Store(new S3Bucket(bucket.connection(), bucket.location(), answered, bucket.mustStop()));
-    }
-
-    @Override
-    public ObjectStore hurriedBy(BooleanSupplier mustStop) {
-        return new S3Store(new S3Bucket(bucket.connection(), bucket.location(), bucket.answered(), mustStop));
+    public ObjectStore forCaller(Runnable answered, BooleanSupplier mustStop) {
+        return new S3Store(new S3Bucket(bucket.connection(), bucket.location(), answered, mustStop));
     }
 
     /** Sends no request. The commit checks whether the name is free. */

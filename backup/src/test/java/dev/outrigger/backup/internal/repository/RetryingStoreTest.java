@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.context.Retries;
+import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.store.ChunkedBytes;
@@ -332,7 +333,7 @@ class RetryingStoreTest {
         AtomicInteger listings = new AtomicInteger();
         List<String> seen = new ArrayList<>();
         RetryingListing.run(
-                new RetryingRequests(LOCATION, memory, retries),
+                new RetryingRequests(LOCATION, memory, retries, StoreWaitTracker.NONE),
                 "",
                 visitor -> {
                     int failing = listings.incrementAndGet();

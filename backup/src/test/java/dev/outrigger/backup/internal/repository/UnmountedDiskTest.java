@@ -16,7 +16,7 @@ import dev.outrigger.backup.store.LostUploadException;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.Resumable;
+import dev.outrigger.backup.store.ResumingInputStream;
 import dev.outrigger.backup.store.file.DirectoryStore;
 import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
@@ -202,11 +202,11 @@ class UnmountedDiskTest {
         plain.putIfAbsent(FILE, CONTENT);
         try (InputStream in = plain.read(FILE).orElseThrow()) {
             assertThat(in.readNBytes(2)).containsExactly(1, 2);
-            ((Resumable) in).resume();
+            ((ResumingInputStream) in).resume();
             assertThat(in.readNBytes(2)).containsExactly(3, 4);
 
             plain.replace(FILE, CONTENT);
-            assertThatThrownBy(((Resumable) in)::resume).isInstanceOf(ChangedObjectException.class);
+            assertThatThrownBy(((ResumingInputStream) in)::resume).isInstanceOf(ChangedObjectException.class);
         }
     }
 }

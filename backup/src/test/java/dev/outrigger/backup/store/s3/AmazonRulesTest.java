@@ -7,7 +7,6 @@ import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.ObjectSink;
 import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.PatientStore;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoreCapabilities;
 import dev.outrigger.backup.store.StoreException;
@@ -78,7 +77,7 @@ class AmazonRulesTest {
 
     @Test
     void onlyWhatCanPassIsWaitedFor() throws Exception {
-        ObjectStore store = ((PatientStore) store()).hurriedBy(() -> true);
+        ObjectStore store = store().forCaller(() -> {}, () -> true);
         String refused =
                 "400 InvalidToken, 400 KMS.DisabledException, 400 InvalidArgument, 400 EntityTooLarge, 401 Unauthorized, "
                         + "403 AccountProblem, 405 MethodNotAllowed, 409 InvalidBucketState, 411 MissingContentLength, 301 PermanentRedirect";

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.ReportingStore;
 import dev.outrigger.backup.store.S3Location;
 import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.backup.store.StoreException;
@@ -66,7 +65,7 @@ class ListingOrderTest {
     @Test
     void aListingThatFindsNothingStillReportsEachAnswer() throws IOException {
         List<String> events = new ArrayList<>();
-        ObjectStore reporting = ((ReportingStore) store).reportingTo(() -> events.add("answer"));
+        ObjectStore reporting = store.forCaller(() -> events.add("answer"), () -> false);
         reporting.pieces().forEachArchivable("", object -> events.add("object"));
         listAs("a b c d e f g", true);
 

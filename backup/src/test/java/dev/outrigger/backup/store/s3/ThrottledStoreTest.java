@@ -77,7 +77,7 @@ class ThrottledStoreTest {
         assertThat(s3.calls).extracting(Call::operation).containsExactly("PutObject", "PutObject", "PutObject");
 
         s3.answer("GetObject", Answer.error(status, code));
-        assertThatThrownBy(() -> store.hurriedBy(() -> true).read(NAME, 1))
+        assertThatThrownBy(() -> store.forCaller(() -> {}, () -> true).read(NAME, 1))
                 .isInstanceOfSatisfying(StoreException.class, e -> {
                     assertThat(e.isWorthRepeating()).isTrue();
                     assertThat(e.mayConcernOneObject()).isFalse();

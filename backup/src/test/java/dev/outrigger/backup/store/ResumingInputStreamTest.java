@@ -1,13 +1,8 @@
-package dev.outrigger.backup.store.s3;
+package dev.outrigger.backup.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.backup.store.ChangedObjectException;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStoreContract;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.StoredObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,7 +68,7 @@ class ResumingInputStreamTest {
             positions.add(position);
             return source.open(position);
         };
-        return new ResumingInputStream(OBJECT, cutAfter(100, 0), recorded, 3);
+        return new ResumingInputStream(cutAfter(100, 0), recorded, 3);
     }
 
     private static InputStream cutAfter(int bytes, long position) {
@@ -88,7 +83,7 @@ class ResumingInputStreamTest {
             @Override
             public int read(byte[] target, int offset, int count) throws IOException {
                 int read = part.read(target, offset, count);
-                if (read < 0) {
+                if (read < 0 && position + length < CONTENT.length) {
                     throw new StoreException(StoreException.Kind.WAIT, "cut");
                 }
                 return read;

@@ -13,15 +13,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class WaitTrackingStoreTest {
+class StoreWaitReportTest {
 
     @Test
     void eachFileOfADirectoryEndsASilenceEvenIfItIsNotWanted(@TempDir Path root) throws IOException {
         AtomicLong now = new AtomicLong();
         StoreWaitTracker storeWaits = new StoreWaitTracker(() -> now.addAndGet(StoreWaitTracker.MAX_SILENCE.toNanos()));
         Location location = Location.parse(root.toString());
-        ObjectStore store = storeWaits.run(
-                () -> WaitTrackingStore.open(any -> TestDirectoryStore.open(root), location, 1, name -> {}));
+        ObjectStore store =
+                storeWaits.run(() -> RetryingStore.open(any -> TestDirectoryStore.open(root), location, 1, name -> {}));
         ObjectStore pieces = store.pieces();
         for (int i = 0; i < 5; i++) {
             pieces.putIfAbsent(new ObjectName("file-" + i), new byte[1]);

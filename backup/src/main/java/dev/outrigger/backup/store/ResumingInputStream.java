@@ -1,21 +1,16 @@
-package dev.outrigger.backup.store.s3;
+package dev.outrigger.backup.store;
 
 import dev.outrigger.backup.internal.disk.BlockInputStream;
-import dev.outrigger.backup.store.ChangedObjectException;
-import dev.outrigger.backup.store.Resumable;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 
 /**
- * Reads an object of known length. If its source fails, it continues with another one at the same position. Gives up after several failures
- * in a row without a new byte between them.
+ * Reads an object, and can continue at the same position after its source has failed: a connection breaks, and a network file system forgets open
+ * files. It does so itself until several failures in a row have brought no new byte, and then whenever its reader asks. Used by one thread.
  */
-final class ResumingInputStream extends BlockInputStream implements Resumable {
+public final class ResumingInputStream extends BlockInputStream {
 
-    private final StoredObject object;
     private final Source source;
     private final int maxFailures;
 
@@ -23,12 +18,28 @@ final class ResumingInputStream extends BlockInputStream implements Resumable {
     private long position;
     private int failures;
 
+    /** Opens an object at any position. */
+    @FunctionalInterface
+    public interface Source {
+
+        /**
+         * Opens the rest of the object.
+         *
+         * @throws ChangedObjectException if the object is not the same any more
+         * @throws IOException if another attempt may succeed
+         */
+        InputStream open(long position) throws IOException;
+
+        /** Waits before the stream opens the object again by itself. The first attempt has the number 0. */
+        default void backOff(int attempt) throws IOException {}
+    }
+
     /**
      * @param first reads the object from its beginning
      * @param maxFailures the number of failures in a row after which it gives up
      */
-    ResumingInputStream(StoredObject object, InputStream first, Source source, int maxFailures) {
-        this.object = object;
+    public ResumingInputStream(InputStream first, Source source, int maxFailures) {
+
         this.in = first;
         this.source = source;
         this.maxFailures = maxFailures;
@@ -36,16 +47,11 @@ final class ResumingInputStream extends BlockInputStream implements Resumable {
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
-        if (length == 0) {
-            return 0;
-        }
-        if (position == object.bytes()) {
-            return -1;
-        }
+
         while (true) {
             try {
                 int read = in.read(bytes, offset, length);
-                position += read;
+                position += Math.max(0, read);
                 failures = 0;
                 return read;
             } catch (IOException e) {
@@ -54,11 +60,23 @@ final class ResumingInputStream extends BlockInputStream implements Resumable {
         }
     }
 
-    @Override
+    /**
+     * Opens the object again at the first byte that was not returned. Can be called again if it fails.
+     *
+     * @throws ChangedObjectException if the object is not the same any more
+     */
     public void resume() throws IOException {
-        in.close();
-        in = source.open(position);
+        reopen();
         failures = 0;
+    }
+
+    private void reopen() throws IOException {
+        try {
+            in.close();
+        } catch (IOException e) {
+            // Nothing was written, and the descriptor or connection is released all the same.
+        }
+        in = source.open(position);
     }
 
     /** Opens the rest of the object, or throws the last failure. */
@@ -69,10 +87,9 @@ final class ResumingInputStream extends BlockInputStream implements Resumable {
             if (failures >= maxFailures || isFinal(failure)) {
                 throw failure;
             }
-            S3Bucket.backOff(failures - 1);
+            source.backOff(failures - 1);
             try {
-                in.close();
-                in = source.open(position);
+                reopen();
                 return;
             } catch (IOException e) {
                 failure = e;
