@@ -367,7 +367,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .check(UpkeepCheck.NAME, UpkeepCheck.OPTIONS, upkeepCheck)
                 .check(ReplacementCheck.NAME, ReplacementCheck.OPTIONS, replacementCheck)
                 .check(BackupSettings.CHECK, BackupSettings.OPTIONS, unusedSettings)
-                .routes(this::routes)
+                .routes(this::routes, queue.pauses())
                 .prefixedMetrics(sidecar -> TaskMetrics.of(sidecar.metricsPrefix(), queue))
                 .prefixedMetrics(sidecar -> metrics.metrics(
                         sidecar.metricsPrefix(),
@@ -398,7 +398,6 @@ public final class Backups implements Extension, AutoCloseable {
 
     private List<Route> routes(LibraryContext sidecar) {
         adminApi = new AdminApi(sidecar.adminPath(""));
-        sidecar.watch(queue.pauses());
         Runnable addThread = () -> sidecar.lane().addSpareThread();
         services.repositories().checks().relieve(addThread, () -> sidecar.lane().removeSpareThread());
         // This cannot wait for a start hook, because requests and the host's own hooks may run earlier.

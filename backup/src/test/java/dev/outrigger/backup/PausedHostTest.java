@@ -15,6 +15,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.internal.CheckReport;
 import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.health.internal.HealthMonitorBuilder;
 import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
@@ -58,14 +59,16 @@ class PausedHostTest {
     private volatile boolean serves = true;
     private volatile Runnable beforeOpen = () -> {};
 
-    private final HealthMonitor monitor = HealthMonitor.builder()
+    private final HealthMonitorBuilder health = HealthMonitor.builder()
             .pauseHostCalls(false)
             .check(
                     "engine",
                     CheckOptions.liveness().interval(Duration.ofMillis(5)).timeout(Duration.ofHours(1)),
                     () -> serves ? HealthResult.healthy() : HealthResult.unhealthy("closed"))
-            .clocks(() -> System.nanoTime() + skippedNanos.get(), InstantSource.system())
-            .build();
+            .clocks(() -> System.nanoTime() + skippedNanos.get(), InstantSource.system());
+
+    /** Starts with the sidecar, which knows the pauses. */
+    private volatile HealthMonitor monitor;
 
     @TempDir
     Path directory;
@@ -73,9 +76,13 @@ class PausedHostTest {
     private DirectoryTables tables;
 
     @BeforeEach
-    void startMonitor() throws IOException {
+    void createTable() throws IOException {
         TestFiles.write(directory.resolve("data/orders/file"), "one");
-        sidecar.watcher = monitor::watch;
+        sidecar.watcher = this::startMonitor;
+    }
+
+    private void startMonitor(JobPauses pauses) {
+        monitor = health.pauses(pauses).build();
         monitor.addListener(report -> wasDead.compareAndSet(false, !report.isLive()));
         monitor.start();
         await(() -> monitor.report().isReady());
@@ -225,7 +232,7 @@ class PausedHostTest {
     void aMemberOfAClusterIsExcusedForWhatAnotherCoordinates() throws Exception {
         try (TestCluster cluster = new TestCluster(directory, builder -> builder)) {
             TestCluster.Node member = cluster.node("n3");
-            member.sidecar.watcher = monitor::watch;
+            member.sidecar.watcher = this::startMonitor;
             member.sidecar.listen();
             member.tables.setListener(pausingSteps());
             TestCluster.Node coordinator = cluster.node("n1");

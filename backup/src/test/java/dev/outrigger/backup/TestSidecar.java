@@ -26,6 +26,7 @@ import dev.outrigger.ops.Registrar;
 import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.ops.internal.BackupSettings;
 import dev.outrigger.ops.internal.LibraryContext;
+import dev.outrigger.ops.internal.LibraryRegistrar;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.ManualClock;
 import dev.outrigger.testing.ManualTimers;
@@ -81,15 +82,15 @@ final class TestSidecar implements Registrar, LibraryContext {
         return new BackupSettings(settings);
     }
 
-    @Override
-    public void watch(JobPauses pauses) {
-        watcher.accept(pauses);
-    }
-
     /** Starts the sidecar and the installed extension. */
     TestSidecar listen() {
         List<Route> all = new ArrayList<>();
-        routes.forEach(extension -> all.addAll(extension.apply(this)));
+        for (var extension : routes) {
+            if (extension instanceof LibraryRegistrar.Routes ofLibrary) {
+                watcher.accept(ofLibrary.pauses());
+            }
+            all.addAll(extension.apply(this));
+        }
         table = RouteTable.of("", all);
         return this;
     }

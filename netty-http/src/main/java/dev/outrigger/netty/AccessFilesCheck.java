@@ -17,11 +17,10 @@ final class AccessFilesCheck implements HealthCheck {
     static final String NAME = "outrigger-access-files";
     static final CheckOptions OPTIONS = CheckOptions.readiness().nonCritical().interval(Duration.ofSeconds(1));
 
-    private volatile List<AccessFile<?>> files = List.of();
+    private final List<AccessFile<?>> files;
 
-    /** Sets what to check. Each attempt to start reads the files anew. */
-    void observe(List<AccessFile<?>> newFiles) {
-        files = List.copyOf(newFiles);
+    AccessFilesCheck(List<AccessFile<?>> files) {
+        this.files = List.copyOf(files);
     }
 
     @Override

@@ -4,10 +4,13 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.internal.BuiltInProblem;
+import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
 import dev.outrigger.text.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -20,26 +23,46 @@ final class CertificateCheck implements HealthCheck {
     static final String NAME = "tls-certificate";
     static final CheckOptions OPTIONS = CheckOptions.readiness().nonCritical().interval(Duration.ofSeconds(1));
 
-    // All are set before the first call.
-    private volatile Supplier<Instant> start = () -> Instant.MIN;
-    private volatile Supplier<Instant> expiry = () -> Instant.MAX;
-    private volatile BooleanSupplier stale = () -> false;
-
-    private volatile InstantSource clock = InstantSource.system();
+    private final Supplier<Instant> start;
+    private final Supplier<Instant> expiry;
+    private final BooleanSupplier stale;
+    private final InstantSource clock;
 
     /**
-     * Sets what to check.
-     *
-     * @param newStart returns when the certificate becomes valid that new connections get
-     * @param newExpiry returns when it expires
-     * @param newStale tells whether its files have changed to something that cannot be used
+     * @param start returns when the certificate becomes valid that new connections get
+     * @param expiry returns when it expires
+     * @param stale tells whether its files have changed to something that cannot be used
      */
-    void observe(
-            Supplier<Instant> newStart, Supplier<Instant> newExpiry, BooleanSupplier newStale, InstantSource newClock) {
-        start = newStart;
-        expiry = newExpiry;
-        stale = newStale;
-        clock = newClock;
+    CertificateCheck(Supplier<Instant> start, Supplier<Instant> expiry, BooleanSupplier stale, InstantSource clock) {
+        this.start = start;
+        this.expiry = expiry;
+        this.stale = stale;
+        this.clock = clock;
+    }
+
+    /** Returns the check of the certificates of one or more listeners. */
+    static CertificateCheck of(List<TlsHandlerFactory> sources, InstantSource clock) {
+        return new CertificateCheck(
+                () -> lastStart(sources),
+                () -> firstExpiry(sources),
+                () -> sources.stream().anyMatch(TlsHandlerFactory::isStale),
+                clock);
+    }
+
+    /** Returns when the last of all certificates becomes valid. */
+    private static Instant lastStart(List<TlsHandlerFactory> sources) {
+        return sources.stream()
+                .map(TlsHandlerFactory::certificateStart)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    /** Returns when the first of all certificates expires. */
+    static Instant firstExpiry(List<TlsHandlerFactory> sources) {
+        return sources.stream()
+                .map(TlsHandlerFactory::certificateExpiry)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     @Override

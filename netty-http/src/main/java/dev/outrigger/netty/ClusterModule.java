@@ -1,9 +1,11 @@
 package dev.outrigger.netty;
 
+import dev.outrigger.cluster.ClusterProvider;
 import dev.outrigger.cluster.ClusterState;
 import dev.outrigger.cluster.internal.ClusterHealth;
 import dev.outrigger.cluster.internal.ClusterHealthCheck;
 import dev.outrigger.cluster.internal.ClusterHealthLog;
+import dev.outrigger.cluster.internal.ClusterStateCheck;
 import dev.outrigger.cluster.internal.ConnectivityChecks;
 import dev.outrigger.cluster.internal.LocalShardObserver;
 import dev.outrigger.cluster.internal.MemberRow;
@@ -15,7 +17,6 @@ import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.LastAnswer;
 import dev.outrigger.http.Route;
 import dev.outrigger.metrics.MetricsSource;
-import dev.outrigger.netty.SidecarConfig.ClusterMembership;
 import dev.outrigger.ops.AuditLog;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.ops.LaneExecutor;
@@ -23,6 +24,7 @@ import dev.outrigger.ops.cluster.ClusterLeave;
 import dev.outrigger.ops.cluster.ClusterMetrics;
 import dev.outrigger.ops.cluster.ClusterRoutes;
 import dev.outrigger.ops.cluster.ConnectivityRoute;
+import dev.outrigger.ops.cluster.PausableClusterProvider;
 import dev.outrigger.ops.cluster.PausableShardProvider;
 import dev.outrigger.ops.cluster.RestartDecision;
 import dev.outrigger.ops.cluster.RestartSafety;
@@ -57,6 +59,10 @@ final class ClusterModule {
     /** Whether the node has ever been ready. Until then, its engine may not list all replicas. */
     private volatile boolean wasReady;
 
+    /** The cluster that the node is in, and the readiness check that polls its state. */
+    private record ClusterMembership(
+            PausableClusterProvider provider, ProviderCallTracker calls, ClusterStateCheck stateCheck) {}
+
     /**
      * Starts the connectivity probes.
      *
@@ -66,17 +72,17 @@ final class ClusterModule {
     ClusterModule(SidecarConfig config, HealthMonitor monitor, LaneExecutor lane, EventLoopScheduler loop) {
         this.problemTimes = ProblemTimes.of(monitor, config.wallClock);
         this.connectivity = ConnectivityChecks.start(List.copyOf(config.probes), config.peerCredentials, monitor);
-        this.leave = config.cluster.map(cluster -> new ClusterLeave(
+        Optional<ClusterMembership> membership = config.cluster.map(host -> join(host, config, monitor));
+        this.leave = membership.map(cluster -> new ClusterLeave(
                 cluster.provider(), monitor.hostCalls(), monitor::drain, config.drainDelay, loop, AuditLog.toLogger()));
         this.decision = new RestartDecision(monitor.hostCalls(), this::health);
         routes.add(ConnectivityRoute.of(connectivity::reports));
-        if (config.cluster.isPresent()) {
-            addCluster(config, config.cluster.get(), monitor, lane, loop);
+        if (membership.isPresent()) {
+            addCluster(config, membership.get(), monitor, lane, loop);
         } else if (monitor.shardProvider().isPresent()) {
             PausableShardProvider shards = shards(monitor);
             Callable<RestartSafety> shardSafety = shardSafety(shards, monitor, config);
-            ProviderCallTracker shardCalls = new ProviderCallTracker(config.nanoTime);
-            shardCalls.excuseWhile(monitor::isStarting);
+            ProviderCallTracker shardCalls = new ProviderCallTracker(config.nanoTime, monitor::isStarting);
             boolean singleNode = config.singleNode.orElse(false);
             routes.add(RestartSafetyRoute.of(shards, shardSafety, singleNode, decision, shardCalls, lane, loop));
             ShardMetrics shardMetrics = new ShardMetrics(shardSafety, shardCalls, () -> singleNode, config.nanoTime);
@@ -87,24 +93,27 @@ final class ClusterModule {
         }
     }
 
+    private ClusterMembership join(ClusterProvider host, SidecarConfig config, HealthMonitor monitor) {
+        PausableClusterProvider provider = new PausableClusterProvider(host, monitor.hostCalls(), config.nanoTime);
+        ProviderCallTracker calls = new ProviderCallTracker(config.nanoTime, monitor::isStarting);
+        ClusterStateCheck stateCheck = new ClusterStateCheck(
+                provider, calls, monitor.flawWarnings(), provider::ageIfOld, connectivity::updatePeers);
+        config.clusterCheck.set(stateCheck);
+        return new ClusterMembership(provider, calls, stateCheck);
+    }
+
     private void addCluster(
             SidecarConfig config,
             ClusterMembership cluster,
             HealthMonitor monitor,
             LaneExecutor lane,
             EventLoopScheduler loop) {
-        cluster.stateCheck().setListener(connectivity);
-        cluster.stateCheck().setWarnings(monitor.flawWarnings());
-        cluster.stateCheck().setAge(cluster.provider()::ageIfOld);
-        cluster.calls().excuseWhile(monitor::isStarting);
-        cluster.provider().admitBy(monitor.hostCalls());
         // An engine may drop a dead member from its list.
         boolean mayBeAlone = config.singleNode.orElse(true);
         Predicate<ClusterState> onlyMember = state -> mayBeAlone && state.isOnlyMember();
         PausableShardProvider shards = shards(monitor);
         Callable<RestartSafety> shardSafety = shardSafety(shards, monitor, config);
-        ProviderCallTracker shardCalls = new ProviderCallTracker(config.nanoTime);
-        shardCalls.excuseWhile(monitor::isStarting);
+        ProviderCallTracker shardCalls = new ProviderCallTracker(config.nanoTime, monitor::isStarting);
         routes.addAll(new ClusterRoutes(
                         cluster.provider(),
                         cluster.calls(),

@@ -135,7 +135,7 @@ public final class OpsSidecarBuilder implements Registrar {
         settings.ifSet(Setting.CERTIFICATE_FILE, certificate -> {
             Path key = settings.value(Setting.KEY_FILE).map(Path::of).orElseThrow(IllegalArgumentException::new);
             Tls tls = Tls.pem(Path.of(certificate), key);
-            config.setTls(config.access.tls.map(tls::withClientsOf).orElse(tls));
+            config.access.tls = Optional.of(config.access.tls.map(tls::withClientsOf).orElse(tls));
         });
         settings.ifSet(Setting.KEY_FILE, key -> {
             if (settings.value(Setting.CERTIFICATE_FILE).isEmpty()) {
@@ -188,7 +188,7 @@ public final class OpsSidecarBuilder implements Registrar {
      *     {@code tls-certificate}
      */
     public OpsSidecarBuilder listener(Listener listener) {
-        config.addListener(requireNonNull(listener, "listener"));
+        config.listeners.add(requireNonNull(listener, "listener"));
         return this;
     }
 
@@ -296,7 +296,7 @@ public final class OpsSidecarBuilder implements Registrar {
      * @throws IllegalArgumentException if the host has added a check named {@code tls-certificate}
      */
     public OpsSidecarBuilder tls(Tls tls) {
-        config.setTls(tls);
+        config.access.tls = Optional.of(tls);
         return this;
     }
 

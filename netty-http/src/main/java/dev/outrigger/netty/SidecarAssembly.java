@@ -2,13 +2,14 @@ package dev.outrigger.netty;
 
 import dev.outrigger.accesslog.ClientTable;
 import dev.outrigger.cluster.ClusterProvider;
+import dev.outrigger.file.AccessFile;
 import dev.outrigger.file.WatchedResource;
 import dev.outrigger.file.internal.FileWatch;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.Lifecycle;
 import dev.outrigger.health.internal.FailureWarmUp;
 import dev.outrigger.health.internal.HealthMonitor;
-import dev.outrigger.health.internal.JobPauses;
+import dev.outrigger.health.internal.HealthMonitorBuilder.AddedCheck;
 import dev.outrigger.http.Handler;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Method;
@@ -69,7 +70,6 @@ import dev.outrigger.ops.internal.LibraryRegistrar;
 import dev.outrigger.ops.scrape.MetricsRoute;
 import dev.outrigger.secrets.SecretStore;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -110,10 +110,7 @@ final class SidecarAssembly {
         this.listenerStart = start;
         this.scheduler = new NettyScheduler(start::eventLoop);
         this.listeners = listeners;
-        this.tlsSources = new ArrayList<>();
-        for (OpenListener listener : listeners) {
-            listener.tls().ifPresent(tlsSources::add);
-        }
+        this.tlsSources = tlsSources(listeners);
         this.watchedFiles = config.access.watchedFiles(listeners);
         this.cluster = new ClusterModule(config, monitor, workerPools.of(Lane.OPS), scheduler);
         this.requestMetrics = new RequestMetrics(
@@ -124,16 +121,11 @@ final class SidecarAssembly {
     /** Opens the port and starts the checks. If that fails, closes what is open. */
     static OpsSidecar start(SidecarConfig config) {
         config.validate();
-        config.checkBackupSettings();
         List<OpenListener> listeners = OpenListener.openAll(config);
-        config.checkAccessFiles(config.access.watchedFiles(listeners));
         OpsSidecar sidecar;
         ListenerStart start = ListenerStart.of(config.eventLoops);
         try {
-            HealthMonitor monitor = config.health
-                    .shardRule(config.shardRule())
-                    .singleNode(config.isSingleNode())
-                    .build();
+            HealthMonitor monitor = monitor(config, listeners);
             try {
                 sidecar = new SidecarAssembly(config, monitor, start, listeners).start();
             } catch (RuntimeException | Error e) {
@@ -149,6 +141,54 @@ final class SidecarAssembly {
         return sidecar;
     }
 
+    private static HealthMonitor monitor(SidecarConfig config, List<OpenListener> listeners) {
+        for (Object factory : config.routeFactories) {
+            if (factory instanceof LibraryRegistrar.Routes ofLibrary) {
+                config.health.pauses(ofLibrary.pauses());
+            }
+        }
+        return config.health
+                .shardRule(config.shardRule())
+                .singleNode(config.isSingleNode())
+                .build(builtInChecks(config, listeners));
+    }
+
+    /** Returns the library's checks of the sidecar itself. Each attempt to start creates them anew, with the files that it has read. */
+    private static List<AddedCheck> builtInChecks(SidecarConfig config, List<OpenListener> listeners) {
+        List<AddedCheck> checks = new ArrayList<>();
+        List<TlsHandlerFactory> tls = tlsSources(listeners);
+        if (!tls.isEmpty()) {
+            checks.add(AddedCheck.ofLibrary(
+                    CertificateCheck.NAME, CertificateCheck.OPTIONS, CertificateCheck.of(tls, config.wallClock)));
+        }
+        // Installed backups have added a check of their own for unused settings.
+        if (!config.operatorSettings.isEmpty() && !config.health.hasLibraryCheck(BackupSettings.CHECK)) {
+            config.backupSettings()
+                    .checkWithoutBackups()
+                    .ifPresent(check ->
+                            checks.add(AddedCheck.ofLibrary(BackupSettings.CHECK, BackupSettings.OPTIONS, check)));
+        }
+        List<AccessFile<?>> files = new ArrayList<>();
+        for (WatchedResource resource : config.access.watchedFiles(listeners)) {
+            if (resource instanceof AccessFile<?> file) {
+                files.add(file);
+            }
+        }
+        if (!files.isEmpty()) {
+            checks.add(
+                    AddedCheck.ofLibrary(AccessFilesCheck.NAME, AccessFilesCheck.OPTIONS, new AccessFilesCheck(files)));
+        }
+        return checks;
+    }
+
+    private static List<TlsHandlerFactory> tlsSources(List<OpenListener> listeners) {
+        List<TlsHandlerFactory> sources = new ArrayList<>();
+        for (OpenListener listener : listeners) {
+            listener.tls().ifPresent(sources::add);
+        }
+        return sources;
+    }
+
     private OpsSidecar start() {
         SidecarContext context = new DefaultSidecarContext(
                 config.nodeId,
@@ -156,20 +196,11 @@ final class SidecarAssembly {
                 config.pathPrefix,
                 config.adminPrefix,
                 config.metricsPrefix,
-                config.cluster.map(membership -> membership.provider().host()),
+                config.cluster,
                 monitor,
                 scheduler,
                 workerPools.of(Lane.OPS),
                 config.backupSettings());
-        if (config.certificateCheck.isPresent()) {
-            config.certificateCheck
-                    .get()
-                    .observe(
-                            this::certificateStart,
-                            this::certificateExpiry,
-                            () -> tlsSources.stream().anyMatch(TlsHandlerFactory::isStale),
-                            config.wallClock);
-        }
         HealthRoutes health =
                 HealthRoutes.of(config.nodeId, monitor, workerPools.of(Lane.OPS), scheduler, config.nanoTime);
         Optional<RunRecorder> runRecorder = config.runFileDirectory.flatMap(
@@ -385,23 +416,7 @@ final class SidecarAssembly {
     }
 
     private long secondsUntilCertificateExpires() {
-        return Duration.between(config.wallClock.instant(), certificateExpiry()).toSeconds();
-    }
-
-    /** Returns when the last of all certificates becomes valid. */
-    private Instant certificateStart() {
-        return tlsSources.stream()
-                .map(TlsHandlerFactory::certificateStart)
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
-    }
-
-    /** Returns when the first of all certificates expires. */
-    private Instant certificateExpiry() {
-        return tlsSources.stream()
-                .map(TlsHandlerFactory::certificateExpiry)
-                .min(Comparator.naturalOrder())
-                .orElseThrow();
+        return Duration.between(config.wallClock.instant(), CertificateCheck.firstExpiry(tlsSources)).toSeconds();
     }
 
     private List<Route> diagnosticRoutes() {
@@ -458,11 +473,6 @@ final class SidecarAssembly {
         @Override
         public Lifecycle lifecycle() {
             return monitor.report().lifecycle();
-        }
-
-        @Override
-        public void watch(JobPauses pauses) {
-            monitor.watch(pauses);
         }
 
         @Override

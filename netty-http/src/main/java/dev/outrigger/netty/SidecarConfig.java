@@ -6,9 +6,6 @@ import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.cluster.internal.ClusterStateCheck;
 import dev.outrigger.cluster.internal.ConnectivityChecks;
-import dev.outrigger.cluster.internal.ProviderCallTracker;
-import dev.outrigger.file.AccessFile;
-import dev.outrigger.file.WatchedResource;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.health.internal.HealthMonitor;
@@ -23,7 +20,6 @@ import dev.outrigger.ops.OptionalRoute;
 import dev.outrigger.ops.Registrar.ShutdownHook;
 import dev.outrigger.ops.Registrar.StartHook;
 import dev.outrigger.ops.SidecarContext;
-import dev.outrigger.ops.cluster.PausableClusterProvider;
 import dev.outrigger.ops.internal.BackupSettings;
 import dev.outrigger.secrets.SecretStore;
 import dev.outrigger.settings.Settings;
@@ -38,13 +34,16 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The settings of a sidecar, with their defaults. The builder checks each value before it sets it. Used by one thread. */
 final class SidecarConfig {
@@ -72,8 +71,6 @@ final class SidecarConfig {
     final Set<MetricsFeature> metricsFeatures = EnumSet.noneOf(MetricsFeature.class);
     final List<Listener> listeners = new ArrayList<>();
     final List<Settings> operatorSettings = new ArrayList<>();
-    Optional<CertificateCheck> certificateCheck = Optional.empty();
-    private Optional<AccessFilesCheck> accessFilesCheck = Optional.empty();
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 8080);
     String version = "unknown";
     String pathPrefix = "";
@@ -84,7 +81,11 @@ final class SidecarConfig {
     List<String> charts = List.of();
     HttpLimits limits = HttpLimits.DEFAULT;
     Duration drainDelay = Duration.ofSeconds(16);
-    Optional<ClusterMembership> cluster = Optional.empty();
+    Optional<ClusterProvider> cluster = Optional.empty();
+
+    /** Set before the monitor starts. The check cannot exist earlier, since it has the monitor run the checks of the peers. */
+    final AtomicReference<@Nullable ClusterStateCheck> clusterCheck = new AtomicReference<>();
+
     PeerCredentials peerCredentials = PeerCredentials.none();
     Optional<Boolean> singleNode = Optional.empty();
     Optional<ShardRule> shardRule = Optional.empty();
@@ -102,10 +103,6 @@ final class SidecarConfig {
         this.nodeId = nodeId;
         health.member(nodeId);
     }
-
-    /** The cluster that the node is in, and the readiness check that polls its state. */
-    record ClusterMembership(
-            PausableClusterProvider provider, ProviderCallTracker calls, ClusterStateCheck stateCheck) {}
 
     static InetSocketAddress resolve(String host, int port) {
         if (port < 0 || port > 65_535) {
@@ -142,64 +139,20 @@ final class SidecarConfig {
         return all;
     }
 
-    void setTls(Tls tls) {
-        checkCertificates();
-        access.tls = Optional.of(tls);
-    }
-
-    void addListener(Listener listener) {
-        if (listener.tls().isPresent()) {
-            checkCertificates();
-        }
-        listeners.add(listener);
-    }
-
-    private void checkCertificates() {
-        if (certificateCheck.isEmpty()) {
-            CertificateCheck check = new CertificateCheck();
-            health.libraryCheck(CertificateCheck.NAME, CertificateCheck.OPTIONS, check);
-            certificateCheck = Optional.of(check);
-        }
-    }
-
-    /** Adds a check for those of the files that grant access, if there are any. */
-    void checkAccessFiles(List<WatchedResource> watched) {
-        List<AccessFile<?>> files = new ArrayList<>();
-        for (WatchedResource resource : watched) {
-            if (resource instanceof AccessFile<?> file) {
-                files.add(file);
-            }
-        }
-        if (accessFilesCheck.isEmpty() && !files.isEmpty()) {
-            accessFilesCheck = Optional.of(new AccessFilesCheck());
-            health.libraryCheck(AccessFilesCheck.NAME, AccessFilesCheck.OPTIONS, accessFilesCheck.get());
-        }
-        if (accessFilesCheck.isPresent()) {
-            accessFilesCheck.get().observe(files);
-        }
-    }
-
     BackupSettings backupSettings() {
         return new BackupSettings(operatorSettings);
     }
 
-    /** Adds a check for unused backup settings, unless installed backups have added their own. Called when all extensions are installed. */
-    void checkBackupSettings() {
-        if (!operatorSettings.isEmpty() && !health.hasLibraryCheck(BackupSettings.CHECK)) {
-            backupSettings()
-                    .checkWithoutBackups()
-                    .ifPresent(check -> health.libraryCheck(BackupSettings.CHECK, BackupSettings.OPTIONS, check));
-        }
-    }
-
-    void joinCluster(ClusterProvider ofHost) {
-        LongSupplier clock = () -> nanoTime.getAsLong(); // The clock may be set later.
-        PausableClusterProvider provider = new PausableClusterProvider(ofHost, clock);
-        ProviderCallTracker calls = new ProviderCallTracker(clock);
-        ClusterStateCheck stateCheck = new ClusterStateCheck(provider, calls);
-        health.libraryCheck(ClusterStateCheck.NAME, ClusterStateCheck.OPTIONS, stateCheck);
-        health.memberUp(stateCheck::isSelfUp);
-        cluster = Optional.of(new ClusterMembership(provider, calls, stateCheck));
+    void joinCluster(ClusterProvider provider) {
+        health.libraryCheck(
+                ClusterStateCheck.NAME,
+                ClusterStateCheck.OPTIONS,
+                () -> Objects.requireNonNull(clusterCheck.get()).check());
+        health.memberUp(() -> {
+            ClusterStateCheck check = clusterCheck.get();
+            return check != null && check.isSelfUp();
+        });
+        cluster = Optional.of(provider);
     }
 
     void addProbe(ConnectivityProbe probe) {
@@ -239,7 +192,7 @@ final class SidecarConfig {
     /** A request would find out too late: a leave drains the node for good before it calls the provider. */
     private void requireOverride(OptionalRoute route, String method, Class<?>... parameters) {
         if (enabledRoutes.contains(route)
-                && inheritsDefault(cluster.orElseThrow().provider().host(), method, parameters)) {
+                && inheritsDefault(cluster.orElseThrow(), method, parameters)) {
             throw new IllegalArgumentException("The route " + route + " calls ClusterProvider." + method
                     + ", which the provider does not implement. Override that method, or do not enable the route.");
         }

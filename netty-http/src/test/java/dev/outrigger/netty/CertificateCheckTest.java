@@ -16,11 +16,7 @@ class CertificateCheckTest {
 
     private final AtomicReference<Instant> clock = new AtomicReference<>(END.minusSeconds(1));
     private final AtomicBoolean unusable = new AtomicBoolean();
-    private final CertificateCheck check = new CertificateCheck();
-
-    CertificateCheckTest() {
-        check.observe(() -> START, () -> END, unusable::get, clock::get);
-    }
+    private final CertificateCheck check = new CertificateCheck(() -> START, () -> END, unusable::get, clock::get);
 
     @Test
     void aCertificateIsValidUntilItsEnd() {

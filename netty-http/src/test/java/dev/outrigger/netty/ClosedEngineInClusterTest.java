@@ -9,7 +9,7 @@ import ch.qos.logback.classic.Level;
 import dev.outrigger.health.internal.HostCalls;
 import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.ops.OptionalRoute;
-import dev.outrigger.ops.internal.LibraryContext;
+import dev.outrigger.ops.internal.LibraryRegistrar;
 import dev.outrigger.shard.NamedShard;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.testing.LogCapture;
@@ -199,10 +199,7 @@ final class ClosedEngineInClusterTest {
                 .drainDelay(Duration.ZERO)
                 .clocks(() -> System.nanoTime() + skippedNanos.get(), InstantSource.system())
                 .shards(ShardProvider.named(this::shards))
-                .routes(sidecar -> {
-                    ((LibraryContext) sidecar).watch(pauses);
-                    return List.of();
-                });
+                .routes(new LibraryRegistrar.Routes(sidecar -> List.of(), pauses));
     }
 
     private List<NamedShard> shards() {

@@ -9,7 +9,7 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.internal.JobPauses;
-import dev.outrigger.ops.internal.LibraryContext;
+import dev.outrigger.ops.internal.LibraryRegistrar;
 import dev.outrigger.settings.Settings;
 import java.time.Duration;
 import java.util.List;
@@ -29,10 +29,7 @@ final class PausedSidecarTest {
                 .listen("127.0.0.1", 0)
                 .drainDelay(Duration.ZERO)
                 .check("engine", CheckOptions.liveness(), () -> HealthResult.unhealthy("closed"))
-                .routes(sidecar -> {
-                    ((LibraryContext) sidecar).watch(pauses);
-                    return List.of();
-                });
+                .routes(new LibraryRegistrar.Routes(sidecar -> List.of(), pauses));
     }
 
     private static Settings grace(String value) {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +43,7 @@ final class SidecarSettingsTest {
     void aSettingReplacesWhatTheCodeHasSet() {
         config.address = SidecarConfig.resolve("0.0.0.0", 8080);
         config.access.allow(List.of("10.0.0.0/8"));
-        config.setTls(Tls.pem(Path.of("old"), Path.of("old")).trustClients(Path.of("authorities")));
+        config.access.tls = Optional.of(Tls.pem(Path.of("old"), Path.of("old")).trustClients(Path.of("authorities")));
 
         apply(Map.of(
                 "port", "9000",

@@ -41,15 +41,9 @@ public final class ClusterStateCheck implements HealthCheck {
 
     private final ClusterProvider provider;
     private final ProviderCallTracker calls;
-
-    /** Set before the first call of the check. */
-    private volatile Consumer<ClusterState> listener = state -> {};
-
-    /** Set before the first call of the check. */
-    private volatile Consumer<ReportFlaws> flawListener = flaws -> {};
-
-    /** Set before the first call of the check. */
-    private volatile Supplier<Optional<Duration>> ageIfOld = Optional::empty;
+    private final FlawWarnings warnings;
+    private final Supplier<Optional<Duration>> ageIfOld;
+    private final Consumer<ClusterState> listener;
 
     /** Written by the check's thread only. */
     private volatile @Nullable ClusterState latest;
@@ -65,25 +59,21 @@ public final class ClusterStateCheck implements HealthCheck {
 
     /**
      * @param calls tracks the calls of this check
+     * @param warnings shows the flaws of the members
+     * @param ageIfOld tells the age of the provider's answer if that is old
+     * @param listener receives each state
      */
-    public ClusterStateCheck(ClusterProvider provider, ProviderCallTracker calls) {
+    public ClusterStateCheck(
+            ClusterProvider provider,
+            ProviderCallTracker calls,
+            FlawWarnings warnings,
+            Supplier<Optional<Duration>> ageIfOld,
+            Consumer<ClusterState> listener) {
         this.provider = provider;
         this.calls = calls;
-    }
-
-    /** Registers the connectivity checks to receive each state. Must be called before the monitor is started. */
-    public void setListener(ConnectivityChecks connectivity) {
-        listener = connectivity::updatePeers;
-    }
-
-    /** Sets where the flaws of the members are shown. Must be called before the monitor is started. */
-    public void setWarnings(FlawWarnings warnings) {
-        flawListener = flaws -> warnings.update(ReportFlaw.Source.MEMBERS, flaws);
-    }
-
-    /** Sets what tells the age of the provider's answer if that is old. Must be called before the monitor is started. */
-    public void setAge(Supplier<Optional<Duration>> age) {
-        ageIfOld = age;
+        this.warnings = warnings;
+        this.ageIfOld = ageIfOld;
+        this.listener = listener;
     }
 
     @Override
@@ -97,7 +87,7 @@ public final class ClusterStateCheck implements HealthCheck {
             failed = true;
             throw e;
         }
-        flawListener.accept(flaws);
+        warnings.update(ReportFlaw.Source.MEMBERS, flaws);
         wasListed |= state.others().size() < state.members().size();
         update(wasListed ? state : withSelfJoining(state));
         HealthResult result = (wasListed ? resultOf(state.selfStatus()) : notJoined())

@@ -149,7 +149,7 @@ public final class ConnectivityChecks {
     }
 
     /** Updates the peers: the first 100 members that have an ops URL. */
-    synchronized void updatePeers(ClusterState state) {
+    public synchronized void updatePeers(ClusterState state) {
         Map<String, URI> current = peersIn(state);
         peers.entrySet().removeIf(entry -> {
             boolean gone = !entry.getValue().opsUrl().equals(current.get(entry.getKey()));

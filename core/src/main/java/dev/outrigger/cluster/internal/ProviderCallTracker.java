@@ -18,21 +18,18 @@ public final class ProviderCallTracker {
     public static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final LongSupplier nanoTime;
+    private final BooleanSupplier starting;
+
     /** The start time of each running call. */
     private final Map<Object, Long> running = new ConcurrentHashMap<>();
 
-    private volatile BooleanSupplier starting = () -> false;
-
     /**
      * @param nanoTime monotonic, in nanoseconds
+     * @param starting tells whether the node is starting
      */
-    public ProviderCallTracker(LongSupplier nanoTime) {
+    public ProviderCallTracker(LongSupplier nanoTime, BooleanSupplier starting) {
         this.nanoTime = nanoTime;
-    }
-
-    /** Sets what tells whether the node is starting. Call it before the first request. */
-    public void excuseWhile(BooleanSupplier nodeIsStarting) {
-        starting = nodeIsStarting;
+        this.starting = starting;
     }
 
     /** Tells whether a failure of the provider is normal for now. If it lasts, the calls in the background warn about it. */

@@ -33,6 +33,7 @@ final class ExceptionLog {
 
     private final String subject;
     private final PauseAwareClock clock;
+    private final StartGrace startGrace;
 
     /** The origins of the exceptions that got a warning since a call last returned. Guarded by this. */
     private final Set<List<String>> logged = new HashSet<>();
@@ -46,20 +47,16 @@ final class ExceptionLog {
     /** Whether an exception during the start has got its line. The calls that use it never overlap. */
     private boolean informed;
 
-    private volatile StartGrace startGrace = StartGrace.none();
     private volatile boolean closed;
 
     /**
      * @param subject begins a sentence, such as {@code The shard provider}
+     * @param startGrace holds back the warnings
      */
-    ExceptionLog(String subject, PauseAwareClock clock) {
+    ExceptionLog(String subject, PauseAwareClock clock, StartGrace startGrace) {
         this.subject = subject;
         this.clock = clock;
-    }
-
-    /** Lets the start hold back the warnings. Call it before the first call. */
-    void excuseDuring(StartGrace grace) {
-        startGrace = grace;
+        this.startGrace = startGrace;
     }
 
     /** Returns a call that logs what the given one throws, even after its timeout, and throws it again. */

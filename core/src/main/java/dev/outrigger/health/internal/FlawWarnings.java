@@ -18,6 +18,7 @@ public final class FlawWarnings {
     private static final Log LOG = Log.of("outrigger.health");
 
     private final PauseAwareClock clock;
+    private final StartGrace startGrace;
 
     /** Guarded by this. */
     private final Set<ReportFlaw> current = new TreeSet<>();
@@ -26,15 +27,11 @@ public final class FlawWarnings {
     private final Map<ReportFlaw, Long> seenAt = new TreeMap<>();
 
     private volatile List<String> warnings = List.of();
-    private volatile StartGrace startGrace = StartGrace.none();
 
-    FlawWarnings(PauseAwareClock clock) {
+    /** @param startGrace delays the warnings about flaws that are normal during the start */
+    FlawWarnings(PauseAwareClock clock, StartGrace startGrace) {
         this.clock = clock;
-    }
-
-    /** Lets the start delay the warnings about flaws that are normal then. */
-    void excuseDuring(StartGrace grace) {
-        startGrace = grace;
+        this.startGrace = startGrace;
     }
 
     /** Replaces the flaws of a source by those of its latest report. */

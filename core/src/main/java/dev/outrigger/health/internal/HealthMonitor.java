@@ -6,12 +6,13 @@ import dev.outrigger.concurrent.DaemonThreadPool;
 import dev.outrigger.concurrent.RepeatingThread;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
-import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.Lifecycle;
+import dev.outrigger.health.internal.HealthMonitorBuilder.AddedCheck;
 import dev.outrigger.log.Log;
 import dev.outrigger.shard.ShardProvider;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -53,8 +54,7 @@ public final class HealthMonitor implements AutoCloseable {
     private final PauseAwareClock clock;
     private final Executor executor;
     private final Optional<DaemonThreadPool> ownExecutor;
-    private final List<ScheduledCheck> checks;
-    private final Duration livenessGrace;
+    private final List<ScheduledCheck> checks = new ArrayList<>();
     private final HostCalls hostCalls;
     private final MonitoredGates gates;
     private final Optional<ShardProvider> provider;
@@ -70,8 +70,8 @@ public final class HealthMonitor implements AutoCloseable {
     private final ReportPublisher publisher = new ReportPublisher();
     private final Object lock = new Object();
 
-    /** The checks of the report, followed by the background checks. Guarded by the lock. */
-    private final List<ScheduledCheck> allChecks = new ArrayList<>();
+    /** The shard poller and the checks of the report, followed by the background checks. Guarded by the lock. */
+    private final List<CallSchedule<?>> schedules = new ArrayList<>();
 
     /** Guarded by the lock. */
     private final List<OnDemandCheckRound> rounds = new ArrayList<>();
@@ -109,24 +109,27 @@ public final class HealthMonitor implements AutoCloseable {
     /** Written under the lock. */
     private volatile HealthReport report;
 
-    HealthMonitor(HealthMonitorBuilder builder) {
+    HealthMonitor(HealthMonitorBuilder builder, Collection<AddedCheck> added) {
         clock = new PauseAwareClock(builder.nanos, builder.wallClock);
         DaemonThreadPool own = builder.executor == null ? DaemonThreadPool.unbounded("check") : null;
         ownExecutor = Optional.ofNullable(own);
         executor = own == null ? requireNonNull(builder.executor) : own;
-        checks = new ArrayList<>(builder.scheduledChecks(clock));
-        allChecks.addAll(checks);
-        livenessGrace = builder.livenessGrace;
         hostCalls = builder.pausesHostCalls
-                ? new HostCalls(clock::elapsedNanos, livenessGrace, wake)
+                ? new HostCalls(clock::elapsedNanos, builder.livenessGrace, wake)
                 : HostCalls.NEVER_PAUSED;
         gates = builder.monitoredGates();
         provider = Optional.ofNullable(builder.provider);
         startGrace = new StartGrace(clock::elapsedNanos);
         shutdown = new ShutdownDeadline(clock);
-        flawWarnings = new FlawWarnings(clock);
-        flawWarnings.excuseDuring(startGrace);
-        shardPoller = builder.shardPoller(clock, flawWarnings);
+        flawWarnings = new FlawWarnings(clock, startGrace);
+        shardPoller = builder.shardPoller(clock, hostCalls, startGrace, flawWarnings, wake);
+        for (AddedCheck check : added) {
+            checks.add(builder.schedule(check, clock, hostCalls, startGrace));
+        }
+        if (shardPoller != null) {
+            schedules.add(shardPoller);
+        }
+        schedules.addAll(checks);
         log = new TransitionLog(builder.member, new ExpectedProblems(startGrace, checks));
         trafficRule = builder.trafficRule();
         heartbeatAt = clock.elapsedNanos();
@@ -134,12 +137,10 @@ public final class HealthMonitor implements AutoCloseable {
         gates.attach(this::publishNow);
         for (ScheduledCheck check : checks) {
             check.onChange(() -> callSoon(check));
-            check.admitBy(hostCalls);
-            check.excuseDuring(startGrace);
         }
-        if (shardPoller != null) {
-            shardPoller.admitBy(hostCalls);
-            shardPoller.excuseDuring(startGrace);
+        if (builder.pauses != null) {
+            // The grace stands still while the engine is closed, since no check can show then that it passes.
+            builder.pauses.attach(() -> clock.elapsedNanos() - hostCalls.closedNanos(), hostCalls);
         }
     }
 
@@ -256,23 +257,20 @@ public final class HealthMonitor implements AutoCloseable {
     public OnDemandCheckRound beginRound() {
         Thread caller = Thread.currentThread();
         synchronized (lock) {
-            if (withShardPoller(allChecks).stream().anyMatch(schedule -> schedule.runsOn(caller))) {
+            if (schedules.stream().anyMatch(schedule -> schedule.runsOn(caller))) {
                 throw new IllegalStateException(
                         "A check or shard provider cannot wait for the checks, because it would wait for itself. Call this method from another thread.");
             }
-            OnDemandCheckRound round = new OnDemandCheckRound(withShardPoller(checks), clock.activeNanos());
+            OnDemandCheckRound round = new OnDemandCheckRound(schedules.subList(0, reported()), clock.activeNanos());
             rounds.add(round);
             thread.wake();
             return round;
         }
     }
 
-    private List<CallSchedule> withShardPoller(List<ScheduledCheck> some) {
-        List<CallSchedule> schedules = new ArrayList<>(some);
-        if (shardPoller != null) {
-            schedules.add(shardPoller);
-        }
-        return schedules;
+    /** Returns how many of the schedules are part of the report. */
+    private int reported() {
+        return checks.size() + (shardPoller == null ? 0 : 1);
     }
 
     /**
@@ -285,18 +283,6 @@ public final class HealthMonitor implements AutoCloseable {
         synchronized (lock) {
             if (!publisher.add(listener, report)) {
                 requestReport();
-            }
-        }
-    }
-
-    /** Lets the pauses of the node's jobs excuse failing liveness checks of the host, and pause its calls. Call it before the start. */
-    public void watch(JobPauses pauses) {
-        // The grace stands still while the engine is closed, since no check can show then that it passes.
-        pauses.useClock(() -> clock.elapsedNanos() - hostCalls.closedNanos());
-        pauses.useCalls(hostCalls);
-        synchronized (lock) {
-            for (ScheduledCheck check : checks) {
-                check.watch(pauses, livenessGrace);
             }
         }
     }
@@ -314,11 +300,9 @@ public final class HealthMonitor implements AutoCloseable {
     /** Starts a background check whose calls can be paused, as those of a check of the host must be. */
     public InformationalCheck startBackgroundCheck(
             String name, CheckOptions options, HealthCheck check, HostCalls admission) {
-        ScheduledCheck scheduled = new ScheduledCheck(name, options, check, clock);
-        scheduled.admitBy(admission);
-        scheduled.excuseDuring(startGrace);
+        ScheduledCheck scheduled = new ScheduledCheck(name, options, check, clock, admission, startGrace, null);
         synchronized (lock) {
-            allChecks.add(scheduled);
+            schedules.add(scheduled);
         }
         thread.wake();
         return new InformationalCheck(this, scheduled);
@@ -334,7 +318,7 @@ public final class HealthMonitor implements AutoCloseable {
     /** Stops a background check. Interrupts a running call if its options allow that. */
     void stopBackgroundCheck(ScheduledCheck check) {
         synchronized (lock) {
-            allChecks.remove(check);
+            schedules.remove(check);
             check.cancel();
         }
     }
@@ -367,7 +351,7 @@ public final class HealthMonitor implements AutoCloseable {
             }
             draining = true;
             closed = true;
-            allChecks.forEach(ScheduledCheck::cancel);
+            schedules.forEach(CallSchedule::cancel);
         }
         try {
             synchronized (lock) {
@@ -383,7 +367,6 @@ public final class HealthMonitor implements AutoCloseable {
     long tick() {
         clock.recordWakeUp(wakeAt);
         wakeAt = clock.elapsedNanos() + RETRY_DELAY.toNanos(); // if this tick fails
-        Optional<TimedCall<ShardPollResult>> poll;
         CallBatch batch;
         long wait;
         synchronized (lock) {
@@ -399,13 +382,9 @@ public final class HealthMonitor implements AutoCloseable {
                 }
             }
             heartbeatAt = wokenAt;
-            poll = shardPoller == null ? Optional.empty() : shardPoller.startIfDue(now, wake);
-            batch = startDueChecks(now);
+            batch = startDueCalls(now);
             wait = untilNextEvent(now);
             wakeAt = clock.elapsedNanos() + wait;
-        }
-        if (poll.isPresent()) {
-            poll.get().submitTo(executor);
         }
         batch.submitTo(executor);
         return wait;
@@ -415,14 +394,13 @@ public final class HealthMonitor implements AutoCloseable {
         boolean changed = followPause(now);
         Optional<ScheduledCheck> overdue = shutdown.checkIfJustPassed();
         if (overdue.isPresent()) {
-            allChecks.add(checks.size(), overdue.get());
+            schedules.add(reported(), overdue.get());
             checks.add(overdue.get());
             changed = true;
         }
-        changed |= shardPoller != null && shardPoller.advance(now);
-        for (int i = 0; i < allChecks.size(); i++) {
+        for (int i = 0; i < schedules.size(); i++) {
             // Background checks are not part of the report, so their changes do not publish one.
-            changed |= allChecks.get(i).advance(now) && i < checks.size();
+            changed |= schedules.get(i).advance(now) && i < reported();
         }
         for (int i = 0; i < rounds.size(); i++) {
             changed |= rounds.get(i).advance(now);
@@ -439,11 +417,8 @@ public final class HealthMonitor implements AutoCloseable {
         if (before.isEmpty() && pause.isEmpty()) {
             return false;
         }
-        for (ScheduledCheck check : allChecks) {
-            check.follow(pause, pausedNanos);
-        }
-        if (shardPoller != null) {
-            shardPoller.follow(pause, pausedNanos);
+        for (CallSchedule<?> schedule : schedules) {
+            schedule.follow(pause, pausedNanos);
         }
         return !pause.equals(before);
     }
@@ -457,10 +432,10 @@ public final class HealthMonitor implements AutoCloseable {
                 || trafficRule.get().memberUp() != report.trafficRule().memberUp();
     }
 
-    private CallBatch startDueChecks(long now) {
+    private CallBatch startDueCalls(long now) {
         CallBatch batch = new CallBatch(wake);
-        for (ScheduledCheck check : allChecks) {
-            Optional<TimedCall<HealthResult>> call = check.startIfDue(now, batch);
+        for (CallSchedule<?> schedule : schedules) {
+            Optional<? extends TimedCall<?>> call = schedule.startIfDue(now, batch);
             if (call.isPresent()) {
                 batch.add(call.get());
             }
@@ -471,14 +446,10 @@ public final class HealthMonitor implements AutoCloseable {
     private long untilNextEvent(long now) {
         long wait = unpublished || gates.isAnyClosed() ? REPUBLISH_INTERVAL : MAX_WAIT;
         wait = Math.min(wait, Math.min(hostCalls.untilChange(pause), startGrace.untilLimit()));
-        boolean running = shardPoller != null && shardPoller.isAwaited();
-        if (shardPoller != null) {
-            wait = Math.min(wait, shardPoller.nextEventAt() - now);
-        }
-        for (ScheduledCheck check : allChecks) {
-            wait = Math.min(wait, check.nextEventAt() - now);
-            wait = Math.min(wait, check.untilGraceChanges());
-            running |= check.isRunning();
+        boolean running = false;
+        for (CallSchedule<?> schedule : schedules) {
+            wait = Math.min(wait, schedule.untilNextEvent(now));
+            running |= schedule.isAwaited();
         }
         return Math.max(MIN_WAIT, running ? Math.min(wait, MAX_WAIT_DURING_CALLS) : wait);
     }

@@ -2,6 +2,7 @@ package dev.outrigger.health.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.health.CheckKind;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.CheckScope;
 import dev.outrigger.health.HealthCheck;
@@ -34,6 +35,9 @@ public final class HealthMonitorBuilder {
     boolean pausesHostCalls = true;
 
     @Nullable
+    JobPauses pauses;
+
+    @Nullable
     ShardProvider provider;
 
     private int quickShard;
@@ -51,7 +55,13 @@ public final class HealthMonitorBuilder {
 
     HealthMonitorBuilder() {}
 
-    private record AddedCheck(CheckOptions options, HealthCheck check) {}
+    /** A check with its name and options. */
+    public record AddedCheck(String name, CheckOptions options, HealthCheck check) {
+
+        public static AddedCheck ofLibrary(String name, CheckOptions options, HealthCheck check) {
+            return new AddedCheck(name, options, new LibraryNamedCheck(check));
+        }
+    }
 
     /**
      * Adds a check of the host, or a {@link LibraryNamedCheck}.
@@ -64,10 +74,14 @@ public final class HealthMonitorBuilder {
         String validName = Preconditions.requireName(name);
         requireNonNull(options, "options");
         requireNonNull(check, "check");
-        if (checks.putIfAbsent(validName, new AddedCheck(options, check)) != null) {
-            throw nameTaken("checks", validName);
-        }
+        add(checks, new AddedCheck(validName, options, check));
         return this;
+    }
+
+    private static void add(Map<String, AddedCheck> byName, AddedCheck added) {
+        if (byName.putIfAbsent(added.name, added) != null) {
+            throw nameTaken("checks", added.name);
+        }
     }
 
     /** Adds a check of the library. */
@@ -109,8 +123,14 @@ public final class HealthMonitorBuilder {
         return this;
     }
 
+    /** Lets the pauses of the node's jobs excuse failing liveness checks of the host, and pause its calls. Default: the node has no jobs. */
+    public HealthMonitorBuilder pauses(JobPauses ofJobs) {
+        pauses = requireNonNull(ofJobs, "pauses");
+        return this;
+    }
+
     /**
-     * Sets how long {@linkplain HealthMonitor#watch pauses} excuse a failing liveness check at most. Default: 30 minutes.
+     * Sets how long {@linkplain #pauses pauses} excuse a failing liveness check at most. Default: 30 minutes.
      *
      * @throws IllegalArgumentException if the limit is negative, or longer than 24 hours
      */
@@ -203,14 +223,30 @@ public final class HealthMonitorBuilder {
      * @throws IllegalArgumentException if a gate belongs to another monitor
      */
     public HealthMonitor build() {
-        return new HealthMonitor(this);
+        return build(List.of());
     }
 
-    List<ScheduledCheck> scheduledChecks(PauseAwareClock clock) {
-        return checks.entrySet().stream()
-                .map(added ->
-                        new ScheduledCheck(added.getKey(), added.getValue().options, added.getValue().check, clock))
-                .toList();
+    /**
+     * Builds the monitor with further checks, which this builder does not keep.
+     *
+     * @throws IllegalArgumentException if one of their names is taken, or a gate belongs to another monitor
+     */
+    public HealthMonitor build(List<AddedCheck> further) {
+        Map<String, AddedCheck> all = new LinkedHashMap<>(checks);
+        for (AddedCheck added : further) {
+            add(all, added);
+        }
+        return new HealthMonitor(this, all.values());
+    }
+
+    ScheduledCheck schedule(AddedCheck added, PauseAwareClock clock, HostCalls calls, StartGrace startGrace) {
+        return new ScheduledCheck(added.name, added.options, added.check, clock, calls, startGrace, graceOf(added));
+    }
+
+    /** Pauses excuse only the liveness checks of the host. */
+    private @Nullable LivenessGrace graceOf(AddedCheck added) {
+        boolean excusable = added.options.kind() == CheckKind.LIVENESS && !(added.check instanceof LibraryNamedCheck);
+        return pauses != null && excusable ? new LivenessGrace(pauses, livenessGrace.toNanos(), added.options) : null;
     }
 
     MonitoredGates monitoredGates() {
@@ -218,11 +254,12 @@ public final class HealthMonitorBuilder {
     }
 
     @Nullable
-    ShardPoller shardPoller(PauseAwareClock clock, FlawWarnings warnings) {
+    ShardPoller shardPoller(
+            PauseAwareClock clock, HostCalls calls, StartGrace startGrace, FlawWarnings warnings, Runnable wake) {
+        ShardRules rules = new ShardRules(shardRule, quickShard, quickRule);
         return provider == null
                 ? null
-                : new ShardPoller(
-                        provider, new ShardRules(shardRule, quickShard, quickRule), singleNode, clock, warnings);
+                : new ShardPoller(provider, rules, singleNode, clock, calls, startGrace, warnings, wake);
     }
 
     Supplier<TrafficConditions> trafficRule() {

@@ -98,20 +98,20 @@ public final class JobPauses {
         return stopped;
     }
 
-    /** Sets the calls that jobs pause. A table may be closed already. */
-    synchronized void useCalls(HostCalls ofMonitor) {
-        calls = ofMonitor;
-        early.forEach(ofMonitor::begin);
-        early.clear();
-    }
-
-    /** Sets the clock of a monitor. Jobs may run before there is one, and their pauses count from now. */
-    synchronized void useClock(LongSupplier nanos) {
+    /**
+     * Lets the pauses take effect in a monitor. Jobs may run before there is one: their pauses count from now, and a table may be closed already.
+     *
+     * @param ofMonitor the calls that jobs pause
+     */
+    synchronized void attach(LongSupplier nanos, HostCalls ofMonitor) {
         clock = nanos;
         for (Pause pause : open) {
             pause.beganAt = clock.getAsLong();
         }
         newestEnded = null;
+        calls = ofMonitor;
+        early.forEach(ofMonitor::begin);
+        early.clear();
     }
 
     /** Returns the time by which pauses excuse a check. It stands still while the engine is closed and not called. */

@@ -15,8 +15,8 @@ public final class OnDemandCheckRound {
     /**
      * @param now the active time
      */
-    OnDemandCheckRound(List<? extends CallSchedule> schedules, long now) {
-        for (CallSchedule schedule : schedules) {
+    OnDemandCheckRound(List<CallSchedule<?>> schedules, long now) {
+        for (CallSchedule<?> schedule : schedules) {
             // Never the first call. Otherwise a race with the start would decide how many results count towards fall
             // and rise.
             awaited.add(new AwaitedCall(schedule, Math.max(schedule.calls(), 1) + 1, now + schedule.timeoutNanos()));
@@ -27,7 +27,7 @@ public final class OnDemandCheckRound {
      * @param number counts the calls of the schedule from 1
      * @param giveUpAt until when to wait for an earlier call that hangs. The host may have released it just before the round
      */
-    private record AwaitedCall(CallSchedule schedule, long number, long giveUpAt) {
+    private record AwaitedCall(CallSchedule<?> schedule, long number, long giveUpAt) {
 
         boolean advance(long now) {
             if (schedule.isPaused()) { // A pause can last for ever, so only a call that has begun is awaited.

@@ -2,7 +2,6 @@ package dev.outrigger.health.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.health.CheckKind;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.CheckScope;
 import dev.outrigger.health.HealthCheck;
@@ -12,43 +11,30 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schedules the calls of one check, at most one at a time, and keeps their results.
- *
- * <pre>
- *   idle ── due ──▶ running ── ended in time ──▶ idle, with a result
- *                      │
- *                   timeout: one failure, and one more each interval
- *                      ▼
- *                   overdue ── ended ──▶ idle, only its duration is kept
- * </pre>
+ * Calls one check at its interval, and keeps its results. Each timeout counts as a failure, also each further interval of the same call.
+ * Otherwise a hanging check would never reach a fall of 3. Of a call that ends after its timeout, only the duration is kept.
  *
  * <p>An overdue call counts as hung. But if the previous call returned late, it counts as hung only after one more interval, so that a slow
  * component does not change its status with each call.
  *
  * <p>Guarded by the lock of the monitor.
  */
-final class ScheduledCheck implements CallSchedule {
+final class ScheduledCheck extends CallSchedule<HealthResult> {
 
     private final String name;
     private final CheckOptions options;
     private final HealthCheck check;
-    private final PauseAwareClock clock;
     private final RiseFallCounter counter;
-    private final ExceptionLog exceptions;
 
     /** Computed once: each tick needs it, and {@link Duration} multiplies with big numbers. */
     private final long staleAfterNanos;
 
-    private final long slackNanos;
-
     /** Null unless this is a liveness check of the host, on a node whose jobs can pause it. */
-    private @Nullable LivenessGrace grace;
-
-    private HostCalls hostCalls = HostCalls.NEVER_PAUSED;
-    private Optional<CallPause> pause = Optional.empty();
+    private final @Nullable LivenessGrace grace;
 
     /** Whether the engine was closed during the running call, whose result then says nothing about the engine. */
     private boolean disturbed;
@@ -56,9 +42,6 @@ final class ScheduledCheck implements CallSchedule {
     /** The failure of a liveness check that is not called, since a close or open action hangs. It hides {@link #last}. */
     private @Nullable CheckOutcome hungAction;
 
-    private @Nullable TimedCall<HealthResult> call;
-    private long calls;
-    private boolean overdue;
     private boolean hung;
 
     /** Whether the last call has returned, but too late. */
@@ -66,11 +49,8 @@ final class ScheduledCheck implements CallSchedule {
 
     private List<String> stack = List.of();
 
-    /** Elapsed time at which the next call starts. After a long JVM pause it is due at once, since the last result is as old as the pause. */
+    /** Elapsed time at which the next call starts. */
     private long dueAt;
-
-    /** Active time at which the running call counts as one more failure. */
-    private long failAt;
 
     /** Elapsed time up to which the running call is included in the totals. */
     private long countedUntil;
@@ -84,75 +64,69 @@ final class ScheduledCheck implements CallSchedule {
     private CheckStatus status = CheckStatus.UNKNOWN;
     private CheckTotals totals = CheckTotals.NONE;
 
+    /** Creates a check that nothing pauses or excuses. */
     ScheduledCheck(String name, CheckOptions options, HealthCheck check, PauseAwareClock clock) {
+        this(name, options, check, clock, HostCalls.NEVER_PAUSED, StartGrace.none(), null);
+    }
+
+    /**
+     * @param admission pauses the calls, unless the check is the library's
+     * @param startGrace holds back the warnings about exceptions, if the check {@linkplain #needsEngine() needs the engine}
+     */
+    ScheduledCheck(
+            String name,
+            CheckOptions options,
+            HealthCheck check,
+            PauseAwareClock clock,
+            HostCalls admission,
+            StartGrace startGrace,
+            @Nullable LivenessGrace grace) {
+        super(
+                "The check " + name,
+                options.interval().toNanos(),
+                clock,
+                check instanceof LibraryNamedCheck ? HostCalls.NEVER_PAUSED : admission,
+                needsEngine(options, check) ? startGrace : StartGrace.none());
         this.name = name;
         this.options = options;
         this.check = check;
-        this.clock = clock;
+        this.grace = grace;
         this.counter = new RiseFallCounter(options.fall(), options.rise());
-        this.exceptions = new ExceptionLog("The check " + name, clock);
         this.staleAfterNanos = options.staleAfter().toNanos();
-        this.slackNanos = CallSchedule.slack(options.interval().toNanos());
         this.dueAt = clock.elapsedNanos();
-    }
-
-    /** Lets pauses excuse the failures of this check, if it is a liveness check of the host. */
-    void watch(JobPauses pauses, Duration limit) {
-        if (options.kind() == CheckKind.LIVENESS && !(check instanceof LibraryNamedCheck)) {
-            grace = new LivenessGrace(pauses, limit.toNanos(), options);
-        }
-    }
-
-    /** Lets the calls be paused, unless the check is the library's. */
-    void admitBy(HostCalls admission) {
-        if (!(check instanceof LibraryNamedCheck)) {
-            hostCalls = admission;
-        }
     }
 
     /** Tells whether the check may fail until the engine has started. Of the library's checks, only that of the cluster asks the engine. */
     boolean needsEngine() {
-        return !(check instanceof LibraryNamedCheck) || options.scope() == CheckScope.CLUSTER;
+        return needsEngine(options, check);
     }
 
-    /** Lets the start hold back the warnings about exceptions, if the check needs the engine. */
-    void excuseDuring(StartGrace startGrace) {
-        if (needsEngine()) {
-            exceptions.excuseDuring(startGrace);
-        }
+    private static boolean needsEngine(CheckOptions options, HealthCheck check) {
+        return !(check instanceof LibraryNamedCheck) || options.scope() == CheckScope.CLUSTER;
     }
 
     String subject() {
         return CheckReport.REASON_PREFIX + name;
     }
 
-    /**
-     * Applies the present pause. Call it before {@link #advance}.
-     *
-     * @param pausedNanos how long calls were paused since the last tick. That time does not make a result stale
-     */
-    void follow(Optional<CallPause> present, long pausedNanos) {
-        if (!hostCalls.mayPause()) {
-            return;
-        }
-        boolean wasClosed = isEngineClosed();
-        pause = present;
+    @Override
+    void onPause(Optional<CallPause> before, long pausedNanos) {
         lastActiveNanos += pausedNanos;
-        if (call != null && (wasClosed || isEngineClosed())) { // It may wait for the engine, so its time starts again.
+        if (isRunning() && (isEngineClosed(before) || isEngineClosed(pause()))) {
             disturbed = true;
-            failAt = clock.activeNanos() + timeoutNanos();
+            moveTimeoutTo(clock.activeNanos() + timeoutNanos()); // It may wait for the engine, so its time starts again.
         }
-        if (pause.filter(CallPause::isOutage).isPresent()) {
+        if (pause().filter(CallPause::isOutage).isPresent()) {
             makeDue();
         }
-        if (grace == null || pause.filter(CallPause::hangs).isEmpty()) {
+        if (grace == null || pause().filter(CallPause::hangs).isEmpty()) {
             hungAction = null;
         } else if (hungAction == null) {
             hungAction = ofHungAction();
         }
     }
 
-    private boolean isEngineClosed() {
+    private static boolean isEngineClosed(Optional<CallPause> pause) {
         return pause.isPresent() && pause.get().isEngineClosed();
     }
 
@@ -164,10 +138,9 @@ final class ScheduledCheck implements CallSchedule {
         return new CheckOutcome(result, Optional.of(FailureCode.TIMEOUT), clock.instant(), hostCalls.actionLimit());
     }
 
-    /** Processes all events up to the given active time. Returns whether the report of this check has changed. */
+    @Override
     boolean advance(long now) {
-        boolean changed = collectResult(now);
-        changed |= checkTimeout(now);
+        boolean changed = super.advance(now);
         changed |= checkStaleness(now);
         CheckStatus current = currentStatus();
         if (current != status) {
@@ -182,36 +155,25 @@ final class ScheduledCheck implements CallSchedule {
         return changed;
     }
 
-    /** Returns a call for the caller to submit, if one is due. */
-    Optional<TimedCall<HealthResult>> startIfDue(long now, Runnable onEnd) {
-        if (call != null || isPaused() || dueAt - clock.elapsedNanos() > slackNanos) {
-            return call == null || call.isSubmitted() ? Optional.empty() : Optional.of(call);
-        }
-        TimedCall<HealthResult> started =
-                new TimedCall<>(() -> hostCalls.call(exceptions.around(check::check)), clock, onEnd);
-        call = started;
+    @Override
+    Callable<HealthResult> newCall() {
+        return check::check;
+    }
+
+    @Override
+    void onStart(TimedCall<HealthResult> started) {
         disturbed = false;
-        calls++;
         countedUntil = started.startElapsedNanos();
         dueAt = countedUntil + options.interval().toNanos();
-        failAt = now + options.timeout().toNanos();
         if (grace != null) {
             grace.onCallStarted();
         }
-        return Optional.of(started);
     }
 
-    /** Returns the active time at which {@link #advance} must be called next, unless a call ends before. */
-    long nextEventAt() {
-        if (call != null) {
-            return failAt;
-        }
-        return clock.activeNanos() + (isPaused() ? IDLE_NANOS : dueAt - clock.elapsedNanos());
-    }
-
-    /** Returns the nanoseconds after which {@link #advance} must be called to update the liveness grace period. */
-    long untilGraceChanges() {
-        return grace == null || isEngineClosed() ? Long.MAX_VALUE : grace.untilNextUpdate();
+    @Override
+    long untilNextEvent(long now) {
+        long wait = super.untilNextEvent(now);
+        return grace == null || isEngineClosed(pause()) ? wait : Math.min(wait, grace.untilNextUpdate());
     }
 
     /** Passes a listener to the check, if that reports its changes. */
@@ -222,46 +184,23 @@ final class ScheduledCheck implements CallSchedule {
     }
 
     @Override
-    public void makeDue() {
+    long untilDue() {
+        return dueAt - clock.elapsedNanos();
+    }
+
+    @Override
+    void makeDue() {
         dueAt = clock.elapsedNanos();
     }
 
     @Override
-    public long calls() {
-        return calls;
-    }
-
-    @Override
-    public boolean isRunning() {
-        return call != null;
-    }
-
-    @Override
-    public boolean isOverdue() {
-        return overdue;
-    }
-
-    @Override
-    public boolean isPaused() {
-        return pause.isPresent();
-    }
-
-    @Override
-    public boolean runsOn(Thread thread) {
-        return call != null && call.runsOn(thread);
-    }
-
-    @Override
-    public long timeoutNanos() {
+    long timeoutNanos() {
         return options.timeout().toNanos();
     }
 
-    /** Interrupts a running call if its options allow that. */
-    void cancel() {
-        exceptions.close();
-        if (call != null && options.interrupts()) {
-            call.interrupt();
-        }
+    @Override
+    boolean interrupts() {
+        return options.interrupts();
     }
 
     CheckReport report(long elapsedNow) {
@@ -282,29 +221,22 @@ final class ScheduledCheck implements CallSchedule {
         if (grace == null || hungAction != null) {
             return Optional.empty();
         }
-        return status.isFailing() ? grace.excusedBy() : pause.flatMap(CallPause::outageBy);
+        return status.isFailing() ? grace.excusedBy() : pause().flatMap(CallPause::outageBy);
     }
 
-    private boolean collectResult(long now) {
-        TimedCall.Result<HealthResult> result = call == null ? null : call.result();
-        if (result == null) {
-            return false;
-        }
-        TimedCall<HealthResult> ended = requireNonNull(call);
-        call = null;
-        if ((ended.wasPaused() || disturbed) && !overdue) {
-            if (hostCalls.mayPause()) { // Otherwise a check of the library has found a provider paused.
-                calls--;
-                makeDue();
-            }
-            return false;
-        }
+    @Override
+    boolean isSpoiled(TimedCall<HealthResult> ended) {
+        return (ended.wasPaused() || disturbed) && !isOverdue();
+    }
+
+    @Override
+    boolean onResult(
+            TimedCall<HealthResult> ended, TimedCall.Result<HealthResult> result, boolean wasOverdue, long now) {
         stack = List.of();
         // A call may end after a JVM pause that the monitor has not detected yet.
         long endedAt = Math.min(now, result.activeNanos());
         Duration duration = Duration.ofNanos(result.elapsedNanos() - ended.startElapsedNanos());
-        if (overdue) {
-            overdue = false;
+        if (wasOverdue) {
             hung = false;
             late = true;
             last = requireNonNull(last).withDuration(duration);
@@ -320,22 +252,17 @@ final class ScheduledCheck implements CallSchedule {
         return true;
     }
 
-    private boolean checkTimeout(long now) {
-        if (call == null || now - failAt < 0) {
-            return false;
-        }
+    @Override
+    boolean onTimeout(TimedCall<HealthResult> running, boolean wasOverdue, long now) {
         long elapsed = clock.elapsedNanos();
-        if (!overdue && options.interrupts()) {
-            call.interrupt();
+        if (!wasOverdue && interrupts()) {
+            running.interrupt();
         }
-        hung = overdue || !late;
-        overdue = true;
-        stack = call.stack();
-        // Each further interval counts as one more failure. Otherwise a hanging check would never reach a fall of 3.
-        failAt = now + options.interval().toNanos();
-        Duration duration = Duration.ofNanos(elapsed - call.startElapsedNanos());
+        hung = wasOverdue || !late;
+        stack = running.stack();
+        Duration duration = Duration.ofNanos(elapsed - running.startElapsedNanos());
         recordOutcome(
-                call.isStarted()
+                running.isStarted()
                         ? timedOut("The check gave no result", duration)
                         : withoutThread(timedOut("The check got no free thread", duration)),
                 elapsed,

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Guarded by the lock of the monitor, except for the volatile fields.
  */
-final class ShardPoller implements CallSchedule {
+final class ShardPoller extends CallSchedule<ShardPollResult> {
 
     private static final long INTERVAL = TimeUnit.SECONDS.toNanos(1);
     static final long TIMEOUT = TimeUnit.SECONDS.toNanos(1);
@@ -42,9 +42,8 @@ final class ShardPoller implements CallSchedule {
     private final ShardRules rules;
     private final FlawWarnings warnings;
     private final boolean singleNode;
-    private final PauseAwareClock clock;
-    private final ExceptionLog exceptions;
     private final RecoveryTracker recoveries;
+    private final Runnable wake;
 
     /** Set by threads of the host, cleared by the monitor thread. */
     private volatile boolean signalled;
@@ -58,16 +57,9 @@ final class ShardPoller implements CallSchedule {
     /** Whether the provider has the change listener. The calls that use it never overlap. */
     private boolean subscribed;
 
-    private HostCalls hostCalls = HostCalls.NEVER_PAUSED;
-    private boolean paused;
-    private boolean inOutage;
-    private @Nullable TimedCall<ShardPollResult> call;
-    private boolean overdue;
     private long timeout = TIMEOUT;
     private long lateAt;
-    private long failAt;
     private long startedElapsedAt;
-    private long calls;
 
     /** How many calls had begun when the engine last started. */
     private long callsBeforeStart;
@@ -89,18 +81,22 @@ final class ShardPoller implements CallSchedule {
     private @Nullable ShardPollFailure fault;
     private long failures;
 
+    /** @param wake wakes the monitor thread; called when a call ends, unless nobody needs to know, and when the host signals a change */
     ShardPoller(
             ShardProvider provider,
             ShardRules rules,
             boolean singleNode,
             PauseAwareClock clock,
-            FlawWarnings warnings) {
+            HostCalls admission,
+            StartGrace startGrace,
+            FlawWarnings warnings,
+            Runnable wake) {
+        super("The shard provider", INTERVAL, clock, admission, startGrace);
         this.provider = provider;
         this.rules = rules;
         this.warnings = warnings;
         this.singleNode = singleNode;
-        this.clock = clock;
-        this.exceptions = new ExceptionLog("The shard provider", clock);
+        this.wake = wake;
         this.recoveries = new RecoveryTracker(clock);
     }
 
@@ -108,22 +104,10 @@ final class ShardPoller implements CallSchedule {
         observers.add(new IsolatedObserver(observer));
     }
 
-    /** Lets the polls be paused. */
-    void admitBy(HostCalls admission) {
-        hostCalls = admission;
-    }
-
-    /** Lets the start hold back the warnings about exceptions. */
-    void excuseDuring(StartGrace startGrace) {
-        exceptions.excuseDuring(startGrace);
-    }
-
-    /** Applies the present pause, as {@link ScheduledCheck#follow} does. */
-    void follow(Optional<CallPause> present, long pausedNanos) {
-        paused = present.isPresent();
-        boolean wasInOutage = inOutage;
-        inOutage = present.isPresent() && present.get().isOutage();
-        if (wasInOutage && !inOutage) {
+    @Override
+    void onPause(Optional<CallPause> before, long pausedNanos) {
+        if (before.filter(CallPause::isOutage).isPresent()
+                && pause().filter(CallPause::isOutage).isEmpty()) {
             engineStarted();
         }
         excusedNanos += pausedNanos;
@@ -134,7 +118,7 @@ final class ShardPoller implements CallSchedule {
      * it must not make the node ready.
      */
     void engineStarted() {
-        callsBeforeStart = calls;
+        callsBeforeStart = calls();
         forgetStates();
     }
 
@@ -144,90 +128,63 @@ final class ShardPoller implements CallSchedule {
         makeDue();
     }
 
-    /** Processes all events up to the given active time. Returns whether the report of the shards has changed. */
+    @Override
     boolean advance(long now) {
-        boolean changed = collectResult();
-        if (call != null && !awaited) {
+        if (isRunning() && !awaited) {
             awaited = true;
-            failAt = now + Math.max(failAt - now, MIN_AWAITED);
+            moveTimeoutTo(now + Math.max(timeoutAt() - now, MIN_AWAITED));
         }
-        changed |= checkTimeout(now);
-        changed |= checkExpiry(now);
-        return changed;
+        boolean changed = super.advance(now);
+        return checkExpiry(now) || changed;
     }
 
-    /**
-     * Returns a call for the caller to submit, if one is due.
-     *
-     * @param wake wakes the monitor thread; called when the call ends, unless nobody needs to know, and when the host signals a change
-     */
-    Optional<TimedCall<ShardPollResult>> startIfDue(long now, Runnable wake) {
-        if (call != null || untilDue() > (signalled ? 0 : CallSchedule.slack(INTERVAL))) {
-            return Optional.ofNullable(call).filter(last -> !last.isSubmitted());
-        }
+    @Override
+    Callable<ShardPollResult> newCall() {
         ShardPollResult previous = lastResult;
-        Callable<ShardPollResult> logged = exceptions.around(() -> poll(previous, wake));
-        TimedCall<ShardPollResult> started = new TimedCall<>(() -> hostCalls.call(logged), clock, () -> {
+        return () -> poll(previous);
+    }
+
+    /** A poll is no part of the batch, since most of them need not wake the monitor. */
+    @Override
+    Runnable atEnd(Runnable batch) {
+        return () -> {
             if (awaited || !unchanged) {
                 wake.run();
             }
-        });
+        };
+    }
+
+    @Override
+    void onStart(TimedCall<ShardPollResult> started) {
         // Cleared before the call, so that a change during the call triggers another one.
         signalled = false;
         unchanged = false;
         due = false;
-        calls++;
-        failAt = now + timeout;
-        startedElapsedAt = clock.elapsedNanos();
-        call = started;
-        return Optional.of(started);
+        startedElapsedAt = started.startElapsedNanos();
     }
 
-    long nextEventAt() {
-        if (!isAwaited()) {
-            return clock.activeNanos() + untilDue();
-        }
-        // After the timeout, only the age of the last states has to be checked, once a second.
-        return overdue ? clock.activeNanos() + INTERVAL : failAt;
-    }
-
-    /** Tells whether a call is running and the monitor is waiting for it to end. */
+    @Override
     boolean isAwaited() {
-        return call != null && awaited;
+        return isRunning() && awaited;
     }
 
     @Override
-    public long calls() {
-        return calls;
-    }
-
-    @Override
-    public boolean isRunning() {
-        return call != null;
-    }
-
-    @Override
-    public boolean isOverdue() {
-        return overdue;
-    }
-
-    @Override
-    public boolean isPaused() {
-        return paused;
-    }
-
-    @Override
-    public boolean runsOn(Thread thread) {
-        return call != null && call.runsOn(thread);
-    }
-
-    @Override
-    public long timeoutNanos() {
+    long timeoutNanos() {
         return timeout;
     }
 
     @Override
-    public void makeDue() {
+    long untilDue() {
+        return due ? 0 : startedElapsedAt + (signalled ? MIN_INTERVAL : INTERVAL) - clock.elapsedNanos();
+    }
+
+    @Override
+    long slackNanos() {
+        return signalled ? 0 : super.slackNanos();
+    }
+
+    @Override
+    void makeDue() {
         due = true;
         awaited = true;
     }
@@ -262,10 +219,10 @@ final class ShardPoller implements CallSchedule {
     }
 
     /** Runs on a check thread, since {@code onChange} may hang or throw too. */
-    private ShardPollResult poll(@Nullable ShardPollResult previous, Runnable wake) throws Exception {
+    private ShardPollResult poll(@Nullable ShardPollResult previous) throws Exception {
         ReportFlaws flaws = new ReportFlaws();
         if (!subscribed) {
-            subscribe(wake, flaws);
+            subscribe(flaws);
         }
         ShardPollResult result = ShardCounter.poll(
                 provider, previous, rules, observers.toArray(new IsolatedObserver[0]), recoveries, flaws);
@@ -274,7 +231,7 @@ final class ShardPoller implements CallSchedule {
         return result;
     }
 
-    private void subscribe(Runnable wake, ReportFlaws flaws) {
+    private void subscribe(ReportFlaws flaws) {
         try {
             provider.onChange(() -> {
                 signalled = true;
@@ -286,36 +243,24 @@ final class ShardPoller implements CallSchedule {
         }
     }
 
-    /** Returns the elapsed time until the next call. After a long JVM pause it is due at once, since the last states are as old as the pause. */
-    private long untilDue() {
-        if (paused) {
-            return IDLE_NANOS;
-        }
-        return due ? 0 : startedElapsedAt + (signalled ? MIN_INTERVAL : INTERVAL) - clock.elapsedNanos();
+    @Override
+    boolean isSpoiled(TimedCall<ShardPollResult> ended) {
+        return ended.wasPaused();
     }
 
-    private boolean collectResult() {
-        TimedCall.Result<ShardPollResult> result = call == null ? null : call.result();
-        if (call == null || result == null) {
-            return false;
-        }
-        if (call.wasPaused()) {
-            call = null;
-            overdue = false;
-            calls--;
-            makeDue();
-            return false;
-        }
-        boolean changed = overdue || fault != null;
-        long duration = result.activeNanos() - call.startActiveNanos();
+    @Override
+    boolean onResult(
+            TimedCall<ShardPollResult> ended, TimedCall.Result<ShardPollResult> result, boolean wasOverdue, long now) {
+        boolean changed = wasOverdue || fault != null;
+        long duration = result.activeNanos() - ended.startActiveNanos();
         if (result.value().isPresent()) {
             changed |= !unchanged || latest == null;
             lastResult = result.value().get();
             latest = lastResult;
             excusedNanos = 0;
             boolean inTime = duration <= MAX_AGE;
-            latestActiveNanos = inTime ? result.activeNanos() : call.startActiveNanos();
-            if (calls <= callsBeforeStart) {
+            latestActiveNanos = inTime ? result.activeNanos() : ended.startActiveNanos();
+            if (calls() <= callsBeforeStart) {
                 forgetStates();
             } else if (inTime) {
                 fault = null;
@@ -331,16 +276,15 @@ final class ShardPoller implements CallSchedule {
             timeout = TIMEOUT;
         }
         awaited = due || changed || duration > QUICK;
-        call = null;
-        overdue = false;
         return changed;
     }
 
-    private boolean checkTimeout(long now) {
-        if (call == null || overdue || now - failAt < 0) {
+    /** A call that hangs counts as one failure. After that, only the age of the last states matters. */
+    @Override
+    boolean onTimeout(TimedCall<ShardPollResult> running, boolean wasOverdue, long now) {
+        if (wasOverdue) {
             return false;
         }
-        overdue = true;
         fail(new ShardPollFailure(
                 ShardPollFailure.Kind.HUNG, "no answer within " + TimeUnit.NANOSECONDS.toSeconds(timeout) + "s"));
         return true;

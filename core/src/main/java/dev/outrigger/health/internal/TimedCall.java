@@ -92,6 +92,11 @@ final class TimedCall<T> implements Runnable {
         submitted = true;
     }
 
+    /** Returns whether the call runs this very action when it ends. */
+    boolean endsWith(Runnable action) {
+        return onEnd.equals(action);
+    }
+
     /** Returns whether the call runs or has ended. If not, the monitor had no memory to submit it. */
     boolean isSubmitted() {
         return submitted;

@@ -20,27 +20,15 @@ public final class PausableClusterProvider implements ClusterProvider {
 
     private final ClusterProvider host;
     private final boolean handsOverShards;
-    private final LongSupplier nanoTime;
-    private volatile HostCalls calls = HostCalls.NEVER_PAUSED;
-    private volatile LastAnswer<ClusterState> state;
+    private final HostCalls calls;
+    private final LastAnswer<ClusterState> state;
 
     /** @param nanoTime monotonic, in nanoseconds */
-    public PausableClusterProvider(ClusterProvider host, LongSupplier nanoTime) {
+    public PausableClusterProvider(ClusterProvider host, HostCalls calls, LongSupplier nanoTime) {
         this.host = host;
         this.handsOverShards = host.handsOverShards();
-        this.nanoTime = nanoTime;
+        this.calls = calls;
         this.state = new LastAnswer<>(calls, nanoTime, host::state);
-    }
-
-    /** Returns the provider of the host itself. */
-    public ClusterProvider host() {
-        return host;
-    }
-
-    /** Lets the calls be paused. Call it before the first one. */
-    public void admitBy(HostCalls admission) {
-        calls = admission;
-        state = new LastAnswer<>(admission, nanoTime, host::state);
     }
 
     /** Returns the time since the host has last told the state; empty if it never has. */

@@ -1,13 +1,9 @@
 package dev.outrigger.ops.internal;
 
-import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.ops.SidecarContext;
 
 /** The sidecar as the extensions of the library see it. Each {@link SidecarContext} is one. Safe for use by any thread. */
 public interface LibraryContext extends SidecarContext {
-
-    /** Lets pauses excuse the liveness checks of this sidecar, before it starts. */
-    void watch(JobPauses pauses);
 
     /** Returns the settings of backups that this sidecar was given. */
     BackupSettings backupSettings();

@@ -3,6 +3,7 @@ package dev.outrigger.ops.internal;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.ReadinessGate;
+import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.health.internal.LibraryNamedCheck;
 import dev.outrigger.health.internal.MonitoredGate;
 import dev.outrigger.http.Route;
@@ -29,8 +30,12 @@ public final class LibraryRegistrar {
         this.sidecar = sidecar;
     }
 
-    /** Marks routes of the library, so that the OpenAPI document can tell their schemas from the host's. */
-    public record Routes(Function<LibraryContext, List<Route>> factory)
+    /**
+     * Marks routes of the library, so that the OpenAPI document can tell their schemas from the host's.
+     *
+     * @param pauses those of the jobs that the routes start. They excuse the liveness checks of the sidecar, and pause its calls of the host
+     */
+    public record Routes(Function<LibraryContext, List<Route>> factory, JobPauses pauses)
             implements Function<SidecarContext, List<Route>> {
 
         @Override
@@ -91,8 +96,8 @@ public final class LibraryRegistrar {
         return this;
     }
 
-    public LibraryRegistrar routes(Function<LibraryContext, List<Route>> routes) {
-        sidecar.routes(new Routes(routes));
+    public LibraryRegistrar routes(Function<LibraryContext, List<Route>> routes, JobPauses pauses) {
+        sidecar.routes(new Routes(routes, pauses));
         return this;
     }
 

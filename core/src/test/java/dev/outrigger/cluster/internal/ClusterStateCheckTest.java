@@ -27,9 +27,13 @@ class ClusterStateCheckTest {
     private static final Member PEER = Member.of("b:1", 2, MemberStatus.UP);
 
     private final ManualClock clock = new ManualClock();
-    private final ProviderCallTracker callTracker = new ProviderCallTracker(clock);
+    private final ProviderCallTracker callTracker = new ProviderCallTracker(clock, () -> false);
     private final FakeProvider provider = new FakeProvider();
-    private final ClusterStateCheck stateCheck = new ClusterStateCheck(provider, callTracker);
+    private final ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder());
+    private final ConnectivityChecks connectivity =
+            ConnectivityChecks.start(List.of(), PeerCredentials.none(), monitor.healthMonitor);
+    private final ClusterStateCheck stateCheck = new ClusterStateCheck(
+            provider, callTracker, monitor.healthMonitor.flawWarnings(), Optional::empty, connectivity::updatePeers);
 
     @Test
     void aMemberThatIsUpIsReady() throws Exception {
@@ -100,10 +104,6 @@ class ClusterStateCheckTest {
 
     @Test
     void membersWithAnOpsUrlArePeersUntilTheyAreRemoved() throws Exception {
-        ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder());
-        ConnectivityChecks connectivity =
-                ConnectivityChecks.start(List.of(), PeerCredentials.none(), monitor.healthMonitor);
-        stateCheck.setListener(connectivity);
         check(
                 SELF.opsUrl("http://127.0.0.1:1"),
                 Member.of("a:1", 0, MemberStatus.DOWN).opsUrl("http://127.0.0.1:1"),
@@ -133,9 +133,6 @@ class ClusterStateCheckTest {
 
     @Test
     void theNumberOfPeersIsLimited() throws Exception {
-        ConnectivityChecks connectivity = ConnectivityChecks.start(
-                List.of(), PeerCredentials.none(), new ManualMonitor(HealthMonitor.builder()).healthMonitor);
-        stateCheck.setListener(connectivity);
         Member[] members = new Member[1_000];
         for (int i = 0; i < members.length; i++) {
             members[i] = Member.of("m" + i + ":1", 1, MemberStatus.UP).opsUrl("http://127.0.0.1:1");

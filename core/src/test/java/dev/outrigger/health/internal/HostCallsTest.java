@@ -295,8 +295,7 @@ class HostCallsTest {
     }
 
     private void start(HealthMonitorBuilder builder) {
-        monitor = new ManualMonitor(builder);
-        monitor.healthMonitor.watch(pauses);
+        monitor = new ManualMonitor(builder.pauses(pauses));
         monitor.runDueChecks();
         monitor.healthMonitor.addListener(published::add);
     }

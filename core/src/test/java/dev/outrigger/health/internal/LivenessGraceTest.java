@@ -101,9 +101,10 @@ class LivenessGraceTest {
     @Test
     void aStaleResultIsExcused() {
         ManualClock clock = new ManualClock();
-        ScheduledCheck check = new ScheduledCheck("engine", liveness(), engine, new PauseAwareClock(clock, clock));
-        pauses.useClock(clock);
-        check.watch(pauses, ofMinutes(1));
+        LivenessGrace grace = new LivenessGrace(pauses, ofMinutes(1).toNanos(), liveness());
+        ScheduledCheck check = new ScheduledCheck(
+                "engine", liveness(), engine, new PauseAwareClock(clock, clock), HostCalls.NEVER_PAUSED, StartGrace.none(), grace);
+        pauses.attach(clock, HostCalls.NEVER_PAUSED);
         check.startIfDue(clock.getAsLong(), () -> {}).orElseThrow().run();
         check.advance(clock.getAsLong());
         pauses.begin(BACKUP);
@@ -341,8 +342,7 @@ class LivenessGraceTest {
     }
 
     private void start(HealthMonitorBuilder builder) {
-        monitor = new ManualMonitor(builder);
-        monitor.healthMonitor.watch(pauses);
+        monitor = new ManualMonitor(builder.pauses(pauses));
         monitor.runDueChecks();
         monitor.healthMonitor.addListener(published::add);
     }

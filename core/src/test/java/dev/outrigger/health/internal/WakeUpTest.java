@@ -19,13 +19,16 @@ class WakeUpTest {
     private final FakeShardProvider shards = FakeShardProvider.of(shard(0, HEALTHY));
     private final ManualClock time = new ManualClock();
     private final PauseAwareClock clock = new PauseAwareClock(time, time);
+    private final AtomicInteger wakeUps = new AtomicInteger();
     private final ShardPoller poller = new ShardPoller(
             shards,
             new ShardRules(ShardRule.anyAvailable(), 0, Optional.empty()),
             true,
             clock,
-            new FlawWarnings(clock));
-    private final AtomicInteger wakeUps = new AtomicInteger();
+            HostCalls.NEVER_PAUSED,
+            StartGrace.none(),
+            new FlawWarnings(clock, StartGrace.none()),
+            wakeUps::incrementAndGet);
 
     @Test
     void aQuickPollWakesTheMonitorOnlyWithNews() {
@@ -70,6 +73,18 @@ class WakeUpTest {
         assertThat(wakeUps).hasValue(1);
     }
 
+    @Test
+    void aBatchDoesNotWaitForAPoll() {
+        ManualExecutor executor = new ManualExecutor();
+        CallBatch batch = new CallBatch(wakeUps::incrementAndGet);
+        batch.add(new TimedCall<>(HealthResult::healthy, clock, batch));
+        batch.add(poller.startIfDue(clock.activeNanos(), batch).orElseThrow());
+        batch.submitTo(executor);
+
+        executor.runNext();
+        assertThat(wakeUps).hasValue(1);
+    }
+
     private int pollsThatWake(int polls) {
         for (int i = 0; i < polls; i++) {
             startPoll().run();
@@ -79,7 +94,7 @@ class WakeUpTest {
     }
 
     private TimedCall<?> startPoll() {
-        return poller.startIfDue(clock.activeNanos(), wakeUps::incrementAndGet).orElseThrow();
+        return poller.startIfDue(clock.activeNanos(), () -> {}).orElseThrow();
     }
 
     private void advance(Duration duration) {

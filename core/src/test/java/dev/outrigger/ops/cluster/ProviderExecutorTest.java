@@ -25,7 +25,7 @@ class ProviderExecutorTest {
     private final ManualClock clock = new ManualClock();
     private final ManualScheduler loop = new ManualScheduler(clock);
     private final ManualLaneExecutor lane = new ManualLaneExecutor();
-    private final ProviderCallTracker callTracker = new ProviderCallTracker(clock);
+    private final ProviderCallTracker callTracker = new ProviderCallTracker(clock, () -> false);
     private final ProviderExecutor providerExecutor = new ProviderExecutor("cluster", callTracker, lane, loop);
 
     @Test

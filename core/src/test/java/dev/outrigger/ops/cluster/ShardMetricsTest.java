@@ -34,7 +34,7 @@ class ShardMetricsTest {
     private final ShardMetrics metrics = new ShardMetrics(
             RestartSafety.reader(
                     provider, () -> true, new ManualMonitor(HealthMonitor.builder()).healthMonitor.flawWarnings()),
-            new ProviderCallTracker(nanos::get),
+            new ProviderCallTracker(nanos::get, () -> false),
             onlyMember::get,
             nanos::get);
 

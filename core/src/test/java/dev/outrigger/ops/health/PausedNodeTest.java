@@ -27,13 +27,13 @@ class PausedNodeTest {
     private final SwitchableCheck engine = new SwitchableCheck();
     private final JobPauses pauses = new JobPauses();
     private final ProbeClient client = new ProbeClient(HealthMonitor.builder()
+            .pauses(pauses)
             .check("engine", CheckOptions.liveness(), engine)
             .check("cache", CheckOptions.liveness().nonCritical(), engine));
     private JobPauses.Pause pause;
 
     @BeforeEach
     void failInAPause() {
-        client.monitor.healthMonitor.watch(pauses);
         client.monitor.runDueChecks();
         pause = pauses.begin(new JobPauses.Job("backup job", "b1"));
         engine.setResult(HealthResult.unhealthy("closed"));

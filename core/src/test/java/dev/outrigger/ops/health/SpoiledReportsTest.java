@@ -18,6 +18,7 @@ import dev.outrigger.shard.ShardRule;
 import dev.outrigger.testing.LogCapture;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
@@ -137,24 +138,24 @@ class SpoiledReportsTest {
 
         final JobPauses pauses = new JobPauses();
         final SpoilingHost host;
-        final ClusterStateCheck stateCheck;
+        ClusterStateCheck stateCheck;
         final ProbeClient client;
         final Callable<RestartSafety> safety;
 
         Node(int seed) {
             host = new SpoilingHost(new Random(seed));
-            stateCheck = new ClusterStateCheck(host, new ProviderCallTracker(() -> 0));
             ShardRule rule = List.of(ShardRule.oneAvailable(), ShardRule.anyAvailable(), ShardRule.allAvailable())
                     .get(Math.floorMod(seed, 3));
             HealthMonitorBuilder builder = HealthMonitor.builder();
             client = new ProbeClient((seed % 2 == 0 ? builder : builder.quickRule(rule))
                     .shards(host)
                     .shardRule(rule)
-                    .check(ClusterStateCheck.NAME, ClusterStateCheck.OPTIONS, stateCheck)
-                    .memberUp(stateCheck::isSelfUp));
+                    .check(ClusterStateCheck.NAME, ClusterStateCheck.OPTIONS, () -> stateCheck.check())
+                    .pauses(pauses)
+                    .memberUp(() -> stateCheck != null && stateCheck.isSelfUp()));
             HealthMonitor monitor = client.monitor.healthMonitor;
-            monitor.watch(pauses);
-            stateCheck.setWarnings(monitor.flawWarnings());
+            stateCheck = new ClusterStateCheck(
+                    host, new ProviderCallTracker(() -> 0, () -> false), monitor.flawWarnings(), Optional::empty, state -> {});
             safety = RestartSafety.reader(host, () -> true, monitor.flawWarnings());
             client.monitor.runDueChecks();
         }

@@ -57,7 +57,7 @@ class ClosedEngineTest {
 
     private final JobPauses pauses = new JobPauses();
     private final HealthMonitor monitor =
-            HealthMonitor.builder().clocks(() -> 0, InstantSource.system()).build();
+            HealthMonitor.builder().pauses(pauses).clocks(() -> 0, InstantSource.system()).build();
     private final HostCalls calls = monitor.hostCalls();
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();
@@ -73,7 +73,6 @@ class ClosedEngineTest {
     @BeforeEach
     void start() throws IOException {
         host = new TestHost(directory.resolve("data"));
-        monitor.watch(pauses);
     }
 
     @AfterEach
