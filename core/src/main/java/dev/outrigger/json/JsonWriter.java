@@ -195,6 +195,11 @@ public final class JsonWriter {
         }
     }
 
+    /** Returns how many bytes of the document are written so far. The comma before a field is written with that field. */
+    public int size() {
+        return bytes.size() + json.getOutputBuffered();
+    }
+
     private void writeAny(@Nullable Object value, int depth) throws IOException {
         if (value == null || depth == 0) {
             json.writeNull();

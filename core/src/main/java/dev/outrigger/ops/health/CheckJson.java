@@ -1,6 +1,6 @@
 package dev.outrigger.ops.health;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.outrigger.health.CheckKind;
 import dev.outrigger.health.CheckScope;
@@ -11,11 +11,12 @@ import dev.outrigger.health.internal.FailureCode;
 import dev.outrigger.health.internal.VerdictExplanation;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
+import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class CheckJson {
 
-    private static final String AGE_FIELD = "\"age_ms\":";
+    /** For a document whose ages are never renewed. */
+    static final IntConsumer IGNORE_AGES = offset -> {};
+
+    private static final String AGE = "age_ms";
+    private static final byte[] AGE_START = (",\"" + AGE + "\":").getBytes(US_ASCII);
 
     private CheckJson() {}
 
@@ -90,7 +95,7 @@ final class CheckJson {
                         "duration_ms",
                         JsonSchema.number().nullable(),
                         "How long the last call took. After a late call has returned, this is its whole duration.")
-                .field("age_ms", JsonSchema.integer().nullable(), "The age of the last result. Null before the first.")
+                .field(AGE, JsonSchema.integer().nullable(), "The age of the last result. Null before the first.")
                 .field(
                         "details",
                         JsonSchema.object().nullable(),
@@ -103,7 +108,8 @@ final class CheckJson {
                                 + " long. Otherwise null.");
     }
 
-    static void write(JsonWriter json, CheckReport check, boolean ok, DetailLevel detailLevel) {
+    /** @param ageOffsets is told where the field of the age begins in the document, and then where it ends */
+    static void write(JsonWriter json, CheckReport check, boolean ok, DetailLevel detailLevel, IntConsumer ageOffsets) {
         json.field("ok", ok)
                 .field("status", check.status().label())
                 .field("kind", check.options().kind().label())
@@ -114,9 +120,11 @@ final class CheckJson {
         FailureCode code = last == null ? null : last.code().orElse(null);
         json.field("message", full && last != null ? last.result().message().orElse(null) : null)
                 .field("time", last == null ? null : last.time())
-                .anyField("duration_ms", last == null ? null : millis(last.duration()))
-                .anyField("age_ms", last == null ? null : check.age().toMillis())
-                .anyField("details", full ? details(check) : null)
+                .anyField("duration_ms", last == null ? null : millis(last.duration()));
+        ageOffsets.accept(json.size());
+        json.anyField(AGE, last == null ? null : check.age().toMillis());
+        ageOffsets.accept(json.size());
+        json.anyField("details", full ? details(check) : null)
                 .field("code", code == null ? null : code.label());
         if (check.excusedBy().isPresent()) {
             json.field("paused_by", check.excusedBy().get().label());
@@ -127,26 +135,25 @@ final class CheckJson {
     }
 
     /**
-     * Updates the ages of these checks in an encoded document. That is much cheaper than encoding it again, since probes are too rare for
-     * the JIT to compile the encoder. Returns empty if the host has named a check or a detail {@code age_ms}.
+     * Returns an encoded document with the present ages of its checks. That is much cheaper than encoding it again, since probes are too rare
+     * for the JIT to compile the encoder.
+     *
+     * @param ageOffsets the two offsets that {@link #write} has told for each of the checks
      */
-    static Optional<byte[]> replaceAges(byte[] document, List<CheckReport> checks) {
-        String text = new String(document, ISO_8859_1); // Keeps each byte as it is.
-        StringBuilder result = new StringBuilder(text.length());
+    static byte[] withAges(byte[] document, int[] ageOffsets, List<CheckReport> checks) {
+        ByteArrayOutputStream result = new ByteArrayOutputStream(document.length + 8 * checks.size());
         int copied = 0;
-        for (CheckReport check : checks) {
-            int value = text.indexOf(AGE_FIELD, copied) + AGE_FIELD.length();
-            result.append(text.substring(copied, value));
-            copied = value;
+        for (int i = 0; i < checks.size(); i++) {
+            CheckReport check = checks.get(i);
             if (check.last().isPresent()) {
-                result.append(check.age().toMillis());
-                copied = text.indexOf(',', value);
+                result.write(document, copied, ageOffsets[2 * i] - copied);
+                result.writeBytes(AGE_START);
+                result.writeBytes(Long.toString(check.age().toMillis()).getBytes(US_ASCII));
+                copied = ageOffsets[2 * i + 1];
             }
         }
-        String rest = text.substring(copied);
-        return rest.contains(AGE_FIELD)
-                ? Optional.empty()
-                : Optional.of(result.append(rest).toString().getBytes(ISO_8859_1));
+        result.write(document, copied, document.length - copied);
+        return result.toByteArray();
     }
 
     static void writeAction(JsonWriter json, VerdictExplanation explanation) {

@@ -4,6 +4,7 @@ import dev.outrigger.health.internal.HealthReport;
 import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.Response;
 import dev.outrigger.shard.ShardCounts;
+import java.nio.IntBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +23,7 @@ final class DetailLevelResponses {
     private final HealthJson healthJson;
     private final DetailLevel detailLevel;
     private final ProbeResponses.ETags tags;
-    private volatile Encoded<CompleteResponse> ready;
+    private volatile Encoded<Ready> ready;
     private volatile Encoded<Health> health;
 
     /**
@@ -32,6 +33,20 @@ final class DetailLevelResponses {
      * @param complete the whole response if no shard is open on this node; else empty
      */
     record Health(PartialHealthJson partial, Optional<CompleteResponse> complete) {}
+
+    /**
+     * The response of {@code /ready}.
+     *
+     * @param encoded its body as it was encoded, perhaps with earlier ages
+     * @param ageOffsets where the ages are in that body
+     */
+    private record Ready(CompleteResponse current, byte[] encoded, int[] ageOffsets) {
+
+        Ready withAgesOf(HealthReport report) {
+            byte[] body = CheckJson.withAges(encoded, ageOffsets, report.checks());
+            return new Ready(current.withBody(body), encoded, ageOffsets);
+        }
+    }
 
     /** A response that shows a published report at some uptime. */
     private record Encoded<T>(T response, HealthReport published, long uptimeNanos) {
@@ -57,7 +72,7 @@ final class DetailLevelResponses {
                 new Encoded<>(encodeHealth(report), report, report.uptime().toNanos());
     }
 
-    private DetailLevelResponses(DetailLevelResponses original, Encoded<CompleteResponse> ready) {
+    private DetailLevelResponses(DetailLevelResponses original, Encoded<Ready> ready) {
         this.healthJson = original.healthJson;
         this.detailLevel = original.detailLevel;
         this.tags = original.tags;
@@ -66,7 +81,7 @@ final class DetailLevelResponses {
     }
 
     CompleteResponse ready() {
-        return ready.response();
+        return ready.response().current();
     }
 
     Health health() {
@@ -79,16 +94,14 @@ final class DetailLevelResponses {
 
     /** Makes {@link #ready()} show a report at an uptime, unless it is current. */
     void renewReady(HealthReport published, long uptimeNanos) {
-        Encoded<CompleteResponse> last = ready;
+        Encoded<Ready> last = ready;
         if (last.isCurrent(published, uptimeNanos)) {
             return;
         }
         HealthReport report = published.at(Duration.ofNanos(uptimeNanos));
         // The problems of a node that is not ready depend on the time too.
-        boolean onlyAgesDiffer = last.shows(published) && last.response().status() == 200;
-        Optional<byte[]> body =
-                onlyAgesDiffer ? CheckJson.replaceAges(last.response().body(), report.checks()) : Optional.empty();
-        CompleteResponse response = body.isPresent() ? last.response().withBody(body.get()) : encodeReady(report);
+        boolean onlyAgesDiffer = last.shows(published) && last.response().current().status() == 200;
+        Ready response = onlyAgesDiffer ? last.response().withAgesOf(report) : encodeReady(report);
         ready = new Encoded<>(response, published, uptimeNanos);
     }
 
@@ -103,8 +116,11 @@ final class DetailLevelResponses {
         return report.shards().counts().map(ShardCounts::active).equals(Optional.of(0));
     }
 
-    private CompleteResponse encodeReady(HealthReport report) {
-        return response(report.isReady(), healthJson.ready(report, detailLevel, report.warnings()), tags.ready());
+    private Ready encodeReady(HealthReport report) {
+        IntBuffer ageOffsets = IntBuffer.allocate(2 * report.checks().size());
+        byte[] json = healthJson.ready(report, detailLevel, report.warnings(), ageOffsets::put);
+        CompleteResponse response = response(report.isReady(), json, tags.ready());
+        return new Ready(response, response.body(), ageOffsets.array());
     }
 
     private Health encodeHealth(HealthReport report) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 
 /** Writes the JSON documents of a report, except for the list of shards. Not final, so that tests can count the calls and let them fail. */
 class HealthJson {
@@ -58,18 +59,23 @@ class HealthJson {
                     .field("uptime_seconds", report.uptime().toSeconds())
                     .anyField("total_shards", counts == null ? null : counts.total())
                     .anyField("active_shards", counts == null ? null : counts.active());
-            writeChecks(json, report, detailLevel);
+            writeChecks(json, report, detailLevel, CheckJson.IGNORE_AGES);
         });
     }
 
     /** {@code {"ok":…,"status":"ready"|"not_ready","reasons":[…],"progress":…,"checks":{…},"warnings":[…],"problems":[…]}}. */
-    byte[] ready(HealthReport report, DetailLevel detailLevel, List<String> warnings) {
+    final byte[] ready(HealthReport report, DetailLevel detailLevel, List<String> warnings) {
+        return ready(report, detailLevel, warnings, CheckJson.IGNORE_AGES);
+    }
+
+    /** @param ageOffsets is told where the age of each check is, for {@link CheckJson#withAges} */
+    byte[] ready(HealthReport report, DetailLevel detailLevel, List<String> warnings, IntConsumer ageOffsets) {
         return JsonWriter.object(json -> {
             json.field("ok", report.isReady())
                     .field("status", report.isReady() ? "ready" : "not_ready")
                     .strings("reasons", report.reasons());
             writeProgress(json, report);
-            writeChecks(json, report, detailLevel);
+            writeChecks(json, report, detailLevel, ageOffsets);
             json.strings("warnings", warnings);
             // The problems are left out in the first second: nobody needs them yet, and they would slow down the start.
             if (detailLevel.showsDetails()
@@ -110,7 +116,7 @@ class HealthJson {
     byte[] check(CheckReport check, boolean ok, DetailLevel detailLevel) {
         return JsonWriter.object(json -> {
             json.field("name", check.name());
-            CheckJson.write(json, detailLevel.view(check), ok, detailLevel);
+            CheckJson.write(json, detailLevel.view(check), ok, detailLevel, CheckJson.IGNORE_AGES);
         });
     }
 
@@ -124,12 +130,12 @@ class HealthJson {
         return reasons;
     }
 
-    private static void writeChecks(JsonWriter json, HealthReport report, DetailLevel detailLevel) {
+    private static void writeChecks(JsonWriter json, HealthReport report, DetailLevel detailLevel, IntConsumer ageOffsets) {
         json.object("checks", checks -> {
             for (CheckReport check : detailLevel.view(report).checks()) {
                 checks.object(
                         check.name(),
-                        fields -> CheckJson.write(fields, check, check.status().isPassing(), detailLevel));
+                        fields -> CheckJson.write(fields, check, check.status().isPassing(), detailLevel, ageOffsets));
             }
         });
     }

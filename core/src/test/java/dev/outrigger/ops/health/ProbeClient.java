@@ -22,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 
 /** Sends requests to the health routes of a {@link ManualMonitor}, like a transport. */
 public final class ProbeClient {
@@ -46,9 +47,9 @@ public final class ProbeClient {
             }
 
             @Override
-            byte[] ready(HealthReport report, DetailLevel detailLevel, List<String> warnings) {
+            byte[] ready(HealthReport report, DetailLevel detailLevel, List<String> warnings, IntConsumer ages) {
                 onEncode.run();
-                return super.ready(report, detailLevel, warnings);
+                return super.ready(report, detailLevel, warnings, ages);
             }
         };
         routes = HealthRoutes.of(json, monitor.healthMonitor, lane, loop, monitor.clock);

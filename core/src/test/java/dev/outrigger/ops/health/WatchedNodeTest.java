@@ -79,6 +79,17 @@ class WatchedNodeTest {
     }
 
     @Test
+    void agesAreFoundBehindMoreTextThanTheEncoderBuffers() {
+        HealthMonitorBuilder node = node();
+        result = HealthResult.degraded("日本".repeat(100));
+        for (int i = 0; i < 12; i++) {
+            node.check("long-" + i, CheckOptions.readiness(), () -> result);
+        }
+
+        assertThatReadyEqualsANewEncoding(start(node));
+    }
+
+    @Test
     void eachCheckKeepsItsOwnAge() {
         CheckOptions seldom = CheckOptions.readiness().interval(Duration.ofSeconds(17));
 
