@@ -37,7 +37,6 @@ import dev.outrigger.backup.internal.node.StateDirectoryCheck;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.node.UnfinishedJobsText;
 import dev.outrigger.backup.internal.node.WrittenLocations;
-import dev.outrigger.backup.internal.node.cluster.MemberProtocol;
 import dev.outrigger.backup.internal.node.cluster.ShardTask;
 import dev.outrigger.backup.internal.node.http.AcknowledgementRoutes;
 import dev.outrigger.backup.internal.node.http.AllLocationsListing;
@@ -405,8 +404,7 @@ public final class Backups implements Extension, AutoCloseable {
         JobResponse jobs = new JobResponse(queue, sidecar, () -> started);
         RequestDefaults defaults = new RequestDefaults(usualLocations);
         List<Route> routes = new ArrayList<>(BackupRoutes.of(backups, defaults, jobs, sidecar));
-        List<Route> onlyForMembers = topology.routes(jobs, sidecar);
-        routes.addAll(onlyForMembers);
+        routes.addAll(topology.routes(jobs, sidecar));
         routes.addAll(JobRoutes.of(queue, sidecar.adminPrefix(), sidecar::isDraining));
         AllLocationsListing overview = new AllLocationsListing(
                 services, storedBackups, this::locations, this::node, locationCheck::requestFailed);
@@ -419,7 +417,7 @@ public final class Backups implements Extension, AutoCloseable {
         routes.addAll(RestoreRoutes.of(restores, storedBackups, defaults, jobs, sidecar));
         RequestOutcomeListener outcomes =
                 new RequestOutcomeListener(locationCheck::requestFailed, upkeepCheck::operatorHasActed);
-        return MemberProtocol.serve(DryRunGuard.protect(outcomes.addTo(routes)), onlyForMembers);
+        return topology.served(DryRunGuard.protect(outcomes.addTo(routes)));
     }
 
     private List<FindingSource> findingSources() {

@@ -59,12 +59,12 @@ public final class HealthMonitorBuilder {
     public record AddedCheck(String name, CheckOptions options, HealthCheck check) {
 
         public static AddedCheck ofLibrary(String name, CheckOptions options, HealthCheck check) {
-            return new AddedCheck(name, options, new LibraryNamedCheck(check));
+            return new AddedCheck(name, options, new LibraryCheck(check));
         }
     }
 
     /**
-     * Adds a check of the host, or a {@link LibraryNamedCheck}.
+     * Adds a check of the host, or a {@link LibraryCheck}.
      *
      * @param name unique among the checks; 1 to 63 letters, digits or {@code . _ -}, of which the first is a letter or
      *     a digit
@@ -86,13 +86,13 @@ public final class HealthMonitorBuilder {
 
     /** Adds a check of the library. */
     public HealthMonitorBuilder libraryCheck(String name, CheckOptions options, HealthCheck check) {
-        return check(name, options, new LibraryNamedCheck(check));
+        return check(name, options, new LibraryCheck(check));
     }
 
     /** Tells whether the library has added a check of its own under this name. */
     public boolean hasLibraryCheck(String name) {
         AddedCheck added = checks.get(name);
-        return added != null && added.check instanceof LibraryNamedCheck;
+        return added != null && added.check instanceof LibraryCheck;
     }
 
     /**
@@ -245,7 +245,7 @@ public final class HealthMonitorBuilder {
 
     /** Pauses excuse only the liveness checks of the host. */
     private @Nullable LivenessGrace graceOf(AddedCheck added) {
-        boolean excusable = added.options.kind() == CheckKind.LIVENESS && !(added.check instanceof LibraryNamedCheck);
+        boolean excusable = added.options.kind() == CheckKind.LIVENESS && !(added.check instanceof LibraryCheck);
         return pauses != null && excusable ? new LivenessGrace(pauses, livenessGrace.toNanos(), added.options) : null;
     }
 

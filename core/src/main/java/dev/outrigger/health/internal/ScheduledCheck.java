@@ -85,7 +85,7 @@ final class ScheduledCheck extends CallSchedule<HealthResult> {
                 "The check " + name,
                 options.interval().toNanos(),
                 clock,
-                check instanceof LibraryNamedCheck ? HostCalls.NEVER_PAUSED : admission,
+                check instanceof LibraryCheck ? HostCalls.NEVER_PAUSED : admission,
                 needsEngine(options, check) ? startGrace : StartGrace.none());
         this.name = name;
         this.options = options;
@@ -102,7 +102,7 @@ final class ScheduledCheck extends CallSchedule<HealthResult> {
     }
 
     private static boolean needsEngine(CheckOptions options, HealthCheck check) {
-        return !(check instanceof LibraryNamedCheck) || options.scope() == CheckScope.CLUSTER;
+        return !(check instanceof LibraryCheck) || options.scope() == CheckScope.CLUSTER;
     }
 
     String subject() {
@@ -178,7 +178,7 @@ final class ScheduledCheck extends CallSchedule<HealthResult> {
 
     /** Passes a listener to the check, if that reports its changes. */
     void onChange(Runnable listener) {
-        if (check instanceof LibraryNamedCheck library && library.delegate() instanceof SelfTriggeringCheck watched) {
+        if (check instanceof LibraryCheck library && library.delegate() instanceof SelfTriggeringCheck watched) {
             watched.watch(listener);
         }
     }

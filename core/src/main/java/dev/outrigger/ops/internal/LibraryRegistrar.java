@@ -4,7 +4,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.health.internal.JobPauses;
-import dev.outrigger.health.internal.LibraryNamedCheck;
+import dev.outrigger.health.internal.LibraryCheck;
 import dev.outrigger.health.internal.MonitoredGate;
 import dev.outrigger.http.Route;
 import dev.outrigger.metrics.MetricsSource;
@@ -84,7 +84,7 @@ public final class LibraryRegistrar {
     }
 
     public LibraryRegistrar check(String name, CheckOptions options, HealthCheck check) {
-        sidecar.check(name, options, new LibraryNamedCheck(check));
+        sidecar.check(name, options, new LibraryCheck(check));
         return this;
     }
 

@@ -12,7 +12,7 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.health.internal.HealthMonitor;
 import dev.outrigger.health.internal.HealthMonitorBuilder;
-import dev.outrigger.health.internal.LibraryNamedCheck;
+import dev.outrigger.health.internal.LibraryCheck;
 import dev.outrigger.health.internal.ManualMonitor;
 import dev.outrigger.health.internal.SwitchableCheck;
 import dev.outrigger.ops.internal.LibraryRegistrar;
@@ -28,7 +28,7 @@ class NodeStatusTest {
     private final SwitchableCheck disk = new SwitchableCheck();
     private final HealthMonitorBuilder builder = HealthMonitor.builder()
             .check("engine", CheckOptions.readiness(), engine)
-            .check("disk", CheckOptions.readiness(), new LibraryNamedCheck(disk));
+            .check("disk", CheckOptions.readiness(), new LibraryCheck(disk));
     private final List<MemberHealth> notWell = new ArrayList<>();
     private Optional<String> headline = Optional.empty();
     private ShardIdSet missing = ShardIdSet.NONE;

@@ -86,6 +86,11 @@ public interface Topology {
         return List.of();
     }
 
+    /** Returns all routes of backups as this node serves them. A member checks the version of the others' requests. */
+    default List<Route> served(List<Route> routes) {
+        return routes;
+    }
+
     /** Continues the restores of the last process, and starts the threads of the topology. Called before the queue starts. */
     void start();
 

@@ -179,6 +179,11 @@ public final class ClusterTopology implements Topology {
                 ShardBackupRoutes.prepareCut(services.backup().source(), sidecar));
     }
 
+    @Override
+    public List<Route> served(List<Route> routes) {
+        return routes.stream().map(MemberProtocol::serve).toList();
+    }
+
     /** Also true if only the sidecar was given recipients, so that the other members write no unencrypted backup in that case either. */
     private boolean wantsEncryption() {
         return hasRecipients

@@ -104,7 +104,7 @@ public final class HttpMemberClient implements MemberClient {
         }
         PeerClient.Response response;
         try {
-            response = send(member, "/backup/shards", request.encode());
+            response = send(member, ShardBackupRoutes.SHARDS, request.encode());
         } catch (PeerException.OtherVersion e) {
             throw refused(member, String.valueOf(e.getMessage()));
         }
@@ -230,7 +230,7 @@ public final class HttpMemberClient implements MemberClient {
     private Optional<MemberEncryption> ask(
             NodeAddress member, URI url, byte[] question, Map<NodeAddress, String> untrusted) {
         try {
-            PeerClient.Response response = cluster.send(url, adminPrefix + "/backup/shards", question);
+            PeerClient.Response response = cluster.send(url, adminPrefix + ShardBackupRoutes.SHARDS, question);
             return Optional.of(EncryptionQuery.read(member, response));
         } catch (PeerException.OtherVersion e) {
             untrusted.put(member, ShardAssignments.describe(member, String.valueOf(e.getMessage())));

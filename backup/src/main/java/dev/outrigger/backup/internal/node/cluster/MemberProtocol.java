@@ -8,7 +8,6 @@ import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.text.Excerpt;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -27,28 +26,19 @@ public final class MemberProtocol {
     private MemberProtocol() {}
 
     /**
-     * Lets routes refuse another version, and tell their own to a member.
-     *
-     * @param routes all routes of backups, since members also call some that operators use. A request without a version is an operator's
-     * @param onlyForMembers those of the routes that refuse a request without a version too; empty on a single node
+     * Returns a route that refuses another version, and tells its own to a member. Members also call some routes of operators, so a request
+     * without a version is refused only at the {@link ShardBackupRoutes}.
      */
-    public static List<Route> serve(List<Route> routes, List<Route> onlyForMembers) {
-        if (onlyForMembers.isEmpty()) {
-            return routes;
-        }
-        return routes.stream()
-                .map(route -> {
-                    boolean required = onlyForMembers.stream().map(Route::path).anyMatch(route.path()::equals);
-                    return new Route(
-                            route.method(),
-                            route.path(),
-                            route.access(),
-                            route.lane(),
-                            route.summary(),
-                            route.operation(),
-                            request -> handle(request, required, route.handler()));
-                })
-                .toList();
+    static Route serve(Route route) {
+        boolean required = ShardBackupRoutes.has(route);
+        return new Route(
+                route.method(),
+                route.path(),
+                route.access(),
+                route.lane(),
+                route.summary(),
+                route.operation(),
+                request -> handle(request, required, route.handler()));
     }
 
     private static Response handle(Request request, boolean required, Handler handler) throws Exception {

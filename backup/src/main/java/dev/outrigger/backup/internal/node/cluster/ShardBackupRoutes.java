@@ -46,10 +46,13 @@ final class ShardBackupRoutes {
                     JsonSchema.bool(),
                     "True to ask only whether the member encrypts. Of the other fields, only backup_id is needed then.");
 
+    private static final String VERSION = "The version of the protocol between members. A request without it is refused.";
+
     private static final Operation OPERATION = Operation.of(BackupRoutes.TAG)
             .details("The coordinator of a cluster backup calls this route, so do not call it yourself. A repeated"
                     + " order_id returns the same job and renews it. The result of the job has the manifest"
                     + " entry of each shard.")
+            .header(MemberProtocol.HEADER, JsonSchema.string(), VERSION)
             .requestBody(REQUEST)
             .responses(200, "With encryption_only, the member starts no job.", Response.JSON, EncryptionQuery.ANSWER)
             .responses(
@@ -70,15 +73,23 @@ final class ShardBackupRoutes {
             .error(501, "The store does not support conditional writes.")
             .error(503, "The node is starting or draining.");
 
+    static final String SHARDS = "/backup/shards";
     static final String PREPARE_CUT = "/backup/prepare-cut";
 
     private static final Operation PREPARATION = Operation.of(BackupRoutes.TAG)
             .details("The coordinator of a cluster backup calls this route before it repeats a snapshot of the whole"
                     + " cluster, so do not call it yourself. Only a member with ClusterSnapshots has parts to remove.")
+            .header(MemberProtocol.HEADER, JsonSchema.string(), VERSION)
             .responses(200, "The parts are gone, or backup-upkeep names them.", Response.JSON, JsonSchema.object())
             .error(409, "The member has another version of the protocol between members.");
 
     private ShardBackupRoutes() {}
+
+    /** Tells whether a route of backups is one of these, which only members call. */
+    static boolean has(Route route) {
+        String path = route.path().toString();
+        return path.endsWith(SHARDS) || path.endsWith(PREPARE_CUT);
+    }
 
     /** @param encryption returns the answer to an {@link EncryptionQuery} */
     static Route of(
@@ -86,7 +97,7 @@ final class ShardBackupRoutes {
             ShardBackupHandler shardHandler,
             JobResponse jobResponse,
             SidecarContext sidecar) {
-        return Route.writing(Method.POST, sidecar.adminPrefix() + "/backup/shards")
+        return Route.writing(Method.POST, sidecar.adminPrefix() + SHARDS)
                 .summary("Writes the shards of a backup that this member leads")
                 .describedBy(OPERATION)
                 .handledBy(ErrorMapping.wrap(request -> submit(request, encryption, shardHandler, jobResponse)));

@@ -66,6 +66,8 @@ class DescribedInputsTest {
             entry("CatalogRoutes", "\\w+ /api/v1/(backups.*|gc)"),
             entry("DroppedTableRoutes", "PUT /api/v1/dropped-tables/.*"),
             entry("ChangedFileRoutes", "\\w+ /api/v1/changed-files.*"),
+            entry("MemberProtocol", "POST /api/v1/backup/shards"),
+            entry("ShardBackupRoutes", "POST /api/v1/backup/shards"),
             entry("ShardBackupRequest", "POST /api/v1/backup/shards"));
 
     private static final Predicate<MethodInsnNode> HEADER = method("Request", "headers?");

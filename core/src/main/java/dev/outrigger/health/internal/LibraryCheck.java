@@ -4,7 +4,7 @@ import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 
 /** Marks a check of the library. It runs while the calls of the host are paused, and no pause excuses its failure. */
-public record LibraryNamedCheck(HealthCheck delegate) implements HealthCheck {
+public record LibraryCheck(HealthCheck delegate) implements HealthCheck {
 
     @Override
     public HealthResult check() throws Exception {
