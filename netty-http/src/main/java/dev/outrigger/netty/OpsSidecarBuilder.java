@@ -135,7 +135,8 @@ public final class OpsSidecarBuilder implements Registrar {
         settings.ifSet(Setting.CERTIFICATE_FILE, certificate -> {
             Path key = settings.value(Setting.KEY_FILE).map(Path::of).orElseThrow(IllegalArgumentException::new);
             Tls tls = Tls.pem(Path.of(certificate), key);
-            config.access.tls = Optional.of(config.access.tls.map(tls::withClientsOf).orElse(tls));
+            config.access.tls =
+                    Optional.of(config.access.tls.map(tls::withClientsOf).orElse(tls));
         });
         settings.ifSet(Setting.KEY_FILE, key -> {
             if (settings.value(Setting.CERTIFICATE_FILE).isEmpty()) {

@@ -416,7 +416,8 @@ final class SidecarAssembly {
     }
 
     private long secondsUntilCertificateExpires() {
-        return Duration.between(config.wallClock.instant(), CertificateCheck.firstExpiry(tlsSources)).toSeconds();
+        return Duration.between(config.wallClock.instant(), CertificateCheck.firstExpiry(tlsSources))
+                .toSeconds();
     }
 
     private List<Route> diagnosticRoutes() {

@@ -62,7 +62,9 @@ final class OpsSidecarBuilderTest {
     @Test
     void aRouteThatIsThereAlreadyIsRefused() {
         builder.route(Route.get("/ready").handledBy(request -> Response.empty(204)));
-        assertRejected(builder::start, "The node has two routes for GET /ready, of which one may be Outrigger's. Give yours another path.");
+        assertRejected(
+                builder::start,
+                "The node has two routes for GET /ready, of which one may be Outrigger's. Give yours another path.");
     }
 
     @Test

@@ -247,8 +247,8 @@ final class StoppedEngineTest {
                 .metrics(MetricsSource.named("jvm", JmxSource.of("java.lang:type=Runtime")))
                 .storage(storage)
                 .statusLine("keys", () -> ask("line", "7 keys"))
-                .install(registrar ->
-                        new LibraryRegistrar(registrar).prefixedMetrics(context -> MetricsSource.of("library", List.of(ofLibrary))));
+                .install(registrar -> new LibraryRegistrar(registrar)
+                        .prefixedMetrics(context -> MetricsSource.of("library", List.of(ofLibrary))));
     }
 
     private <T> T ask(String caller, T answer) {

@@ -114,7 +114,8 @@ final class ScheduledCheck extends CallSchedule<HealthResult> {
         lastActiveNanos += pausedNanos;
         if (isRunning() && (isEngineClosed(before) || isEngineClosed(pause()))) {
             disturbed = true;
-            moveTimeoutTo(clock.activeNanos() + timeoutNanos()); // It may wait for the engine, so its time starts again.
+            moveTimeoutTo(
+                    clock.activeNanos() + timeoutNanos()); // It may wait for the engine, so its time starts again.
         }
         if (pause().filter(CallPause::isOutage).isPresent()) {
             makeDue();

@@ -116,7 +116,8 @@ class RouteTableTest {
     void twoRoutesWithTheSameMethodAndPathAreRejected() {
         assertThatThrownBy(() -> RouteTable.of("", List.of(get("/a"), get("/a"))))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("The node has two routes for GET /a, of which one may be Outrigger's. Give yours another path.");
+                .hasMessage(
+                        "The node has two routes for GET /a, of which one may be Outrigger's. Give yours another path.");
     }
 
     @ParameterizedTest

@@ -46,7 +46,8 @@ final class ShardBackupRoutes {
                     JsonSchema.bool(),
                     "True to ask only whether the member encrypts. Of the other fields, only backup_id is needed then.");
 
-    private static final String VERSION = "The version of the protocol between members. A request without it is refused.";
+    private static final String VERSION =
+            "The version of the protocol between members. A request without it is refused.";
 
     private static final Operation OPERATION = Operation.of(BackupRoutes.TAG)
             .details("The coordinator of a cluster backup calls this route, so do not call it yourself. A repeated"

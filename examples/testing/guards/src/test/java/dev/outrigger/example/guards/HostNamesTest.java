@@ -126,6 +126,7 @@ class HostNamesTest {
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> builder.install(backups))
-                .withMessage("The node has two gates named 'restoring', of which one may be Outrigger's. Give yours another name.");
+                .withMessage(
+                        "The node has two gates named 'restoring', of which one may be Outrigger's. Give yours another name.");
     }
 }
