@@ -26,8 +26,8 @@ import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
-import dev.outrigger.backup.internal.job.schedule.JobDeadlines;
-import dev.outrigger.backup.internal.job.schedule.LatestBackupOutcomes;
+import dev.outrigger.backup.internal.job.schedule.LatestBackupCheck;
+import dev.outrigger.backup.internal.job.schedule.ScheduleTable;
 import dev.outrigger.backup.internal.node.ClosedTablesCheck;
 import dev.outrigger.backup.internal.node.JobStateStores;
 import dev.outrigger.backup.internal.node.LocationCheck;
@@ -161,8 +161,8 @@ public final class Backups implements Extension, AutoCloseable {
     private final BackupScheduler scheduler;
     private final JobServices services;
     private final Topology topology;
-    private final JobDeadlines deadlines;
-    private final LatestBackupOutcomes latest;
+    private final ScheduleTable schedules;
+    private final LatestBackupCheck latest;
     private final PartialRestoreStatus partialRestore;
     private final ReplacementSearch search;
     private final ReplacementCheck replacementCheck;
@@ -187,15 +187,17 @@ public final class Backups implements Extension, AutoCloseable {
         this.policies = settings.policies;
         this.roots = Set.copyOf(settings.roots);
         this.usualLocations = policies.locations().isEmpty() ? List.copyOf(settings.roots) : policies.locations();
-        this.deadlines = JobDeadlines.open(settings.stateDirectory, policies, settings.clock, this::jobs);
-        this.latest = new LatestBackupOutcomes(policies, settings.clock, this::jobs, deadlines);
+        this.schedules = new ScheduleTable(
+                settings.stateDirectory, jobStores.migration().schedules(), policies, settings.clock, this::jobs);
+        this.latest = new LatestBackupCheck(schedules, policies, settings.clock);
 
         Topology.Factory chosen = settings.topology();
         int hostWorkers = settings.hostTasks.values().stream()
                 .mapToInt(task -> task.options().concurrency())
                 .sum();
-        this.queue = latest.keepIn(TaskQueue.builder(jobStores.tasks()))
-                .keep(jobs -> UpkeepCheck.jobsToKeep(policies, jobs))
+        this.queue = TaskQueue.builder(jobStores.tasks())
+                .digest(schedules)
+                .saveOnRetry(BackupScheduler::savedOnRetry)
                 .workers(WORKERS + hostWorkers + chosen.workers())
                 .declare(jobTypes())
                 .clocks(settings.clock, settings.nanoTime)
@@ -203,13 +205,13 @@ public final class Backups implements Extension, AutoCloseable {
         this.services =
                 JobServicesFactory.services(settings, stores, jobStores, queue, chosen, this::topology, () -> adminApi);
         this.replacedTables = new ReplacedTableUpkeep(services.restore().setAside());
-        this.topology = chosen.create(services, latest);
+        this.topology = chosen.create(services, schedules);
         this.partialRestore = new PartialRestoreStatus(queue, settings.clock, topology.restores()::membersBehind);
         this.backups = new BackupService(services, topology.tableWriter());
         this.restores = new RestoreService(services, topology.restores());
         this.storedBackups = new StoredBackupService(services, restores, topology.testedShards());
         this.droppedTables = new DroppedTableService(services);
-        this.scheduler = topology.newScheduler(backups);
+        this.scheduler = new BackupScheduler(services, backups, topology.runClaims());
         this.search = new ReplacementSearch(
                 services.replacement(), services.backup(), services.repositories(), storedBackups::list);
 
@@ -217,7 +219,7 @@ public final class Backups implements Extension, AutoCloseable {
         services.restoreGate().watch(search::mayHaveNotice);
         this.locationCheck = newLocationCheck(settings);
         this.upkeepCheck = new UpkeepCheck(
-                services, storedBackups, deadlines, topology.tableWriter(), settings.writableRoots(), () -> started);
+                services, storedBackups, schedules, topology.tableWriter(), settings.writableRoots(), () -> started);
         this.unusedSettings = new UnusedSettings(settings);
         this.sidecarWait = new SidecarStartWait(queue, jobTypes());
         addTaskTypes(settings.taskOptions, settings.keys.clearAllowed());
@@ -318,7 +320,7 @@ public final class Backups implements Extension, AutoCloseable {
                 task -> new TestRestoreTask(services, task, topology.testRestore(), scheduler::scheduleRepair).run());
         queue.addType(CleanupTask.JOB, options, task -> new CleanupTask(services, task, storedBackups).run());
         queue.addType(DroppedTableService.JOB, options, droppedTables);
-        queue.addType(BackupScheduler.TYPE, options, scheduler);
+        queue.addType(BackupScheduler.JOB, options, scheduler);
     }
 
     /** Returns the guard against unencrypted backups. Recipients in the sidecar's settings override {@code clearAllowed}, even if unused. */
@@ -362,7 +364,7 @@ public final class Backups implements Extension, AutoCloseable {
                 .check(ClosedTablesCheck.NAME, ClosedTablesCheck.OPTIONS, replacedTables.before(closedTables))
                 .check(StateDirectoryCheck.NAME, StateDirectoryCheck.OPTIONS, this::checkState)
                 .check(LocationCheck.NAME, LocationCheck.OPTIONS, locationCheck)
-                .check(LatestBackupOutcomes.CHECK, LatestBackupOutcomes.OPTIONS, () -> outlook.addTo(latest.check()))
+                .check(LatestBackupCheck.CHECK, LatestBackupCheck.OPTIONS, () -> outlook.addTo(latest.check()))
                 .check(UpkeepCheck.NAME, UpkeepCheck.OPTIONS, upkeepCheck)
                 .check(ReplacementCheck.NAME, ReplacementCheck.OPTIONS, replacementCheck)
                 .check(BackupSettings.CHECK, BackupSettings.OPTIONS, unusedSettings)
@@ -510,7 +512,7 @@ public final class Backups implements Extension, AutoCloseable {
     }
 
     private boolean migrate() {
-        return jobStores.migration().finish(services);
+        return jobStores.migration().finish(services, schedules);
     }
 
     private void startJobs() {
@@ -532,7 +534,7 @@ public final class Backups implements Extension, AutoCloseable {
                     .filter(location -> roots.stream().anyMatch(root -> root.contains(location)))
                     .forEach(storedBackups::submitCleanupOnce);
             scheduler.updateSchedule();
-            deadlines.save();
+            schedules.save();
             scheduled = true;
         } catch (TaskRefusedException | TaskStoreException e) {
             LOG.warn("No scheduled job can be recorded. The check {} tries it again", StateDirectoryCheck.NAME, e);
@@ -557,7 +559,7 @@ public final class Backups implements Extension, AutoCloseable {
         } else if (started) {
             scheduler.maintain();
         }
-        deadlines.save();
+        schedules.save();
         services.missing().save();
     }
 

@@ -3,8 +3,8 @@ package dev.outrigger.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.job.schedule.RunClaim;
 import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
-import dev.outrigger.backup.internal.job.schedule.StoredRunClaim;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
@@ -66,12 +66,11 @@ class ClusterOverdueTest {
     }
 
     /** Lets a fourth member take the runs of the second day, and passes the deadline of the first. */
-    private void anotherMemberTakesTheRuns(String moreFields) throws IOException {
+    private void anotherMemberTakesTheRuns() throws IOException {
         String claim =
-                "{\"last_begun_at\":\"2026-11-23T12:00:00.000Z\",\"member\":\"n4\",\"task\":\"t\",\"left_out\":false"
-                        + moreFields + "}";
+                "{\"last_begun_at\":\"2026-11-23T12:00:00.000Z\",\"member\":\"n4\",\"task\":\"t\",\"left_out\":false}";
         for (ScheduledJob.Kind kind : List.of(ScheduledJob.Kind.BACKUP, ScheduledJob.Kind.VERIFY_ALL)) {
-            RestoreId name = StoredRunClaim.nameOf(new ScheduledJob(kind, Location.parse(TestCluster.TEST_LOCATION)));
+            RestoreId name = RunClaim.nameOf(new ScheduledJob(kind, Location.parse(TestCluster.TEST_LOCATION)));
             cluster.plans.write(name, PlanStore.ABSENT, claim.getBytes(UTF_8));
         }
         advance(DAY.multipliedBy(2).plusHours(1));
@@ -79,7 +78,7 @@ class ClusterOverdueTest {
 
     @Test
     void allMembersReportAnOverdueJobUntilOneOfThemSucceeds() throws Exception {
-        anotherMemberTakesTheRuns(",\"shares_success\":true");
+        anotherMemberTakesTheRuns();
         awaitChecks(
                 message -> message.contains("is overdue") && message.endsWith("Member n4 has started the last run."));
 
@@ -88,17 +87,11 @@ class ClusterOverdueTest {
     }
 
     @Test
-    void theRunsOfAMemberOfAnEarlierReleaseRaiseNoAlarm() throws Exception {
-        anotherMemberTakesTheRuns("");
-        awaitChecks(String::isEmpty);
-    }
-
-    @Test
     void theDeadlinesOfALaterVersionRaiseNoAlarmAndStay() throws Exception {
         byte[] later = "{\"version\":2}".getBytes(UTF_8);
         cluster.plans.write(
                 DEADLINES, cluster.plans.read(DEADLINES).orElseThrow().version(), later);
-        anotherMemberTakesTheRuns(",\"shares_success\":true");
+        anotherMemberTakesTheRuns();
 
         awaitChecks(String::isEmpty);
         assertThat(cluster.plans.read(DEADLINES).orElseThrow().content()).isEqualTo(later);
@@ -107,7 +100,7 @@ class ClusterOverdueTest {
     @Test
     void aMemberThatReturnsWaitsForNewsBeforeItJudgesAlone() throws Exception {
         TestCluster.Node away = cluster.node("n3");
-        anotherMemberTakesTheRuns(",\"shares_success\":true");
+        anotherMemberTakesTheRuns();
         away.close();
         away.start().close(); // It gets no more time after this.
         cluster.plans.setListener(new StepListener() {

@@ -221,6 +221,7 @@ class OverdueJobTest {
     @ValueSource(strings = {"cut", "{\"version\":2}"})
     void unreadableDeadlinesBeginAgain(String content) throws Exception {
         TestFiles.write(directory.resolve("ops/.deadlines.json"), content);
+        TestFiles.write(directory.resolve("ops/.schedules.json"), content);
         start(NIGHTLY);
         assertOverdueAfter(ofHours(38), LATEST);
     }

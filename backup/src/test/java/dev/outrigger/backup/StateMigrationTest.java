@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.internal.disk.Leftovers;
+import dev.outrigger.backup.internal.job.schedule.Deadline;
+import dev.outrigger.backup.internal.job.schedule.ScheduleMigration;
+import dev.outrigger.backup.internal.job.schedule.ScheduleTable;
 import dev.outrigger.backup.internal.node.StateMigration;
 import dev.outrigger.backup.internal.operation.replacement.DyingFileSystem;
 import dev.outrigger.backup.internal.operation.replacement.LineageFile;
@@ -20,6 +23,7 @@ import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
@@ -33,9 +37,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The four files in which 0.7.0 remembers its data and its backups become one document, and its cache of known files moves. */
+/** The four files in which 0.7.0 remembers its data and its backups become one document. Its deadlines and its cache of known files move. */
 @NeedsUnix("DirectoryTables")
 class StateMigrationTest {
+
+    private static final ConfiguredPolicies POLICIES = new ConfiguredPolicies(List.of(StateSampleWriter.DAILY));
 
     private static final List<String> STEPS = List.of(
             "replace .known-files",
@@ -46,7 +52,13 @@ class StateMigrationTest {
             "force ops",
             "remove replacement.json",
             "remove tool-restores.json",
-            "remove restore-wait.json");
+            "remove restore-wait.json",
+            "remove ..schedules.json.tmp",
+            "create ..schedules.json.tmp",
+            "write ..schedules.json.tmp",
+            "replace .schedules.json",
+            "force ops",
+            "remove .deadlines.json");
 
     @TempDir
     Path directory;
@@ -66,6 +78,9 @@ class StateMigrationTest {
         document = new StoredLineage(host.state);
 
         TestFiles.write(host.state.resolve("parts/known-files/place"), "cached");
+        Files.writeString(host.state.resolve(".deadlines.json"), """
+                {"version":1,"jobs":{"backup s3://bucket/backups":{"schedule":"every 1d + 0s","succeeded_at":"2026-11-01T02:10:00.000Z",
+                "planned_at":"2026-11-02T02:00:00.000Z","resumed_at":"2026-11-20T15:00:00.000Z"}}}""");
         String since = JsonReader.object(Files.readAllBytes(host.state.resolve("replacement.json")))
                 .string("since");
         Files.writeString(
@@ -85,13 +100,17 @@ class StateMigrationTest {
 
     private void migrate(DyingFileSystem disk) throws IOException {
         Path state = disk.wrap(host.state);
-        StateMigration migration = new StateMigration(state, new ConfiguredPolicies(List.of()));
+        StateMigration migration = new StateMigration(state, POLICIES);
         migration.moveKnownFiles(new Leftovers());
         LineageTracker tracker = migration.openLineage(
                 new LineageFile(state, false),
                 Set.of(Location.parse("s3://bucket"), Location.parse(TEST_LOCATION)),
                 InstantSource.system());
         StateMigration.replaceFiles(new LineageMigration(state).oldFiles(), new ToolRestores(tracker)::save);
+        ScheduleTable table =
+                new ScheduleTable(state, migration.schedules(), POLICIES, InstantSource.system(), List::of);
+        table.loaded(List.of());
+        StateMigration.replaceFiles(migration.schedules().oldFiles(), table::store);
     }
 
     private List<String> files() {
@@ -102,6 +121,7 @@ class StateMigrationTest {
 
     private void assertRemembersAll() throws IOException {
         assertThat(files()).containsExactly(".lineage.json");
+        assertThat(host.state.resolve(".deadlines.json")).doesNotExist();
         assertThat(host.state.resolve(".known-files/place")).hasContent("cached");
         assertThat(document.file())
                 .content()
@@ -111,6 +131,14 @@ class StateMigrationTest {
         assertThat(host.kept())
                 .as("the rule deletes only what the node remembers")
                 .containsExactly("next");
+    }
+
+    private void assertTheDeadlineIsKept() {
+        ScheduleTable table = new ScheduleTable(
+                host.state, new ScheduleMigration(host.state, POLICIES), POLICIES, InstantSource.system(), List::of);
+        table.loaded(List.of());
+        assertThat(table.row(table.recurring().getFirst()).deadline().map(Deadline::planned))
+                .contains(Instant.parse("2026-11-02T02:00:00Z"));
     }
 
     @Test
@@ -127,6 +155,7 @@ class StateMigrationTest {
     @MethodSource("steps")
     void aNodeThatIsKilledAtAnyStepStillRemembersItsBackups(int survived) throws Exception {
         assertThatThrownBy(() -> migrate(new DyingFileSystem(survived))).isInstanceOf(DyingFileSystem.Killed.class);
+        assertTheDeadlineIsKept();
 
         host.start();
 

@@ -5,7 +5,6 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.host.TableLayout;
-import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreReadinessGate;
 import dev.outrigger.backup.internal.job.RestoreService;
@@ -14,7 +13,6 @@ import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
-import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.operation.create.LocalTableWriter;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestoreMarkers;
@@ -97,11 +95,6 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
     @Override
     public RestoreService.Coordinator restores() {
         return this;
-    }
-
-    @Override
-    public BackupScheduler newScheduler(BackupService backups) {
-        return new BackupScheduler(services, backups);
     }
 
     @Override

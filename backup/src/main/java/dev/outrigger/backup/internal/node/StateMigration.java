@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.job.BackupRestoreOrder;
 import dev.outrigger.backup.internal.job.DamageRecordMigration;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.schedule.ScheduleMigration;
+import dev.outrigger.backup.internal.job.schedule.ScheduleTable;
 import dev.outrigger.backup.internal.operation.replacement.LineageFile;
 import dev.outrigger.backup.internal.operation.replacement.LineageMigration;
 import dev.outrigger.backup.internal.operation.replacement.LineageTracker;
@@ -48,7 +49,11 @@ public final class StateMigration {
     public StateMigration(Path directory, ConfiguredPolicies policies) {
         this.directory = directory;
         this.lineage = new LineageMigration(directory);
-        this.schedules = new ScheduleMigration(policies);
+        this.schedules = new ScheduleMigration(directory, policies);
+    }
+
+    public ScheduleMigration schedules() {
+        return schedules;
     }
 
     /** Returns the payload of a stored job in today's layout. Its record gets that with its next change. */
@@ -82,9 +87,10 @@ public final class StateMigration {
      *
      * @return false if the disk is full or the plan store does not answer. Then no job may run, and the caller tries again
      */
-    public boolean finish(JobServices services) {
+    public boolean finish(JobServices services, ScheduleTable table) {
         try {
             replaceFiles(lineage.oldFiles(), services.toolRestores()::save);
+            replaceFiles(schedules.oldFiles(), table::store);
             BackupClaims claims = new BackupClaims(services.restore().plans());
             for (Task job : services.order().unfinishedBackups().toList()) {
                 claimIfBegun(job, services.order(), claims);

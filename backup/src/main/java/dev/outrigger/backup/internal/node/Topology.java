@@ -1,13 +1,12 @@
 package dev.outrigger.backup.internal.node;
 
-import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreService;
 import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
-import dev.outrigger.backup.internal.job.schedule.LatestBackupOutcomes;
+import dev.outrigger.backup.internal.job.schedule.ScheduleTable;
 import dev.outrigger.backup.internal.node.http.JobResponse;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
 import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
@@ -39,7 +38,7 @@ public interface Topology {
             return Optional.empty();
         }
 
-        Topology create(JobServices services, LatestBackupOutcomes latest);
+        Topology create(JobServices services, ScheduleTable schedules);
     }
 
     TableWriter tableWriter();
@@ -54,7 +53,10 @@ public interface Topology {
 
     RestoreService.Coordinator restores();
 
-    BackupScheduler newScheduler(BackupService backups);
+    /** Returns who decides whether this node makes a scheduled run. */
+    default BackupScheduler.Claims runClaims() {
+        return BackupScheduler.Claims.ALONE;
+    }
 
     /** Returns the other members of the cluster. */
     default NewClusterQuery otherMembers() {

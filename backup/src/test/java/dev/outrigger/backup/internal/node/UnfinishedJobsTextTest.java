@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import dev.outrigger.backup.internal.job.queue.ManualTaskQueue;
+import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskProgress;
@@ -27,6 +28,7 @@ class UnfinishedJobsTextTest {
     private final List<String> whileRunning = new ArrayList<>();
 
     private final ManualTaskQueue jobs = ManualTaskQueue.of(builder -> builder.maxPending(9)
+            .declare(List.of(BackupScheduler.JOB))
             .type("restore", TaskOptions.defaults(), context -> {
                 context.progress(
                         TaskProgress.ofPhase("table orders").shards(13, 16).remainingSeconds(OptionalLong.of(40)));

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
@@ -38,7 +37,7 @@ final class TaskIndex {
     private final DueTimes dueTimes;
     private final TaskEventLogs eventLogs;
     private final int historyLimit;
-    private final Function<Collection<Task>, Set<TaskId>> kept;
+    private final TaskDigest digest;
     private final SecureRandom random = new SecureRandom();
 
     /** The time and the counter of the last id. Guarded by this. */
@@ -48,7 +47,7 @@ final class TaskIndex {
 
     /**
      * @param historyLimit the maximum number of ended tasks
-     * @param kept selects those that stay beyond it
+     * @param digest selects those that stay beyond it
      */
     TaskIndex(
             TaskStore store,
@@ -57,14 +56,14 @@ final class TaskIndex {
             DueTimes dueTimes,
             TaskEventLogs eventLogs,
             int historyLimit,
-            Function<Collection<Task>, Set<TaskId>> kept) {
+            TaskDigest digest) {
         this.store = store;
         this.types = types;
         this.clock = clock;
         this.dueTimes = dueTimes;
         this.eventLogs = eventLogs;
         this.historyLimit = historyLimit;
-        this.kept = kept;
+        this.digest = digest;
     }
 
     /**
@@ -77,6 +76,7 @@ final class TaskIndex {
             replace(types.decoded(task));
             lastId = Math.max(lastId, numberOf(task.id()));
         }
+        digest.loaded(newestFirst());
         prune();
     }
 
@@ -132,6 +132,9 @@ final class TaskIndex {
 
     /** Stores the next version of a task. Returns false if the store does not have the version before it. */
     private boolean put(Task next) {
+        if (next.state().isFinal()) {
+            digest.ending(next);
+        }
         try {
             if (!store.put(next)) {
                 return false;
@@ -161,10 +164,7 @@ final class TaskIndex {
                         .thenComparing(Task::id))
                 .toList();
         List<Task> expired = new ArrayList<>(ended.subList(0, Math.max(0, ended.size() - historyLimit)));
-        if (!expired.isEmpty()) {
-            Set<TaskId> staying = kept.apply(newestFirst());
-            expired.removeIf(task -> staying.contains(task.id()));
-        }
+        expired.removeIf(task -> digest.needs(task.id()));
         try {
             for (Task task : expired) {
                 store.remove(task);

@@ -89,7 +89,7 @@ public final class TaskQueue implements AutoCloseable {
                 new DueTimes(settings.clock, settings.nanoTime),
                 eventLogs,
                 settings.historyLimit,
-                settings.kept);
+                settings.digest);
         this.types = settings.types;
         this.defaultExecutor = DaemonThreadPool.of("task", settings.workers);
         this.manualTicks = settings.executor.isPresent();
@@ -209,11 +209,6 @@ public final class TaskQueue implements AutoCloseable {
      */
     public boolean waitsForStore(Task task) {
         return workers.isStalled(task) || workers.isBehindStalled(task);
-    }
-
-    /** Tells whether the last error of a task is a failure of its store that may be transient. Takes no lock. */
-    public boolean lastErrorIsOutage(Task task) {
-        return task.storeFault().isOutage();
     }
 
     /** Returns the time by the clock of this queue. */

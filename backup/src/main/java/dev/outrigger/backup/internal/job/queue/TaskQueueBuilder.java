@@ -4,22 +4,17 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskHandler;
-import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.text.Bounds;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Configures a {@link TaskQueue}. Each method checks its arguments at once. The store is read by {@link #build()}, and threads start with
@@ -34,7 +29,7 @@ public final class TaskQueueBuilder {
     int workers = 1;
     int maxPending = 10_000;
     int historyLimit = 1_000;
-    Function<Collection<Task>, Set<TaskId>> kept = tasks -> Set.of();
+    TaskDigest digest = TaskDigest.NONE;
     Function<Task, Optional<String>> savedOnRetry = Task::saved;
     Duration closeTimeout = Duration.ofSeconds(10);
     InstantSource clock = InstantSource.system();
@@ -87,17 +82,9 @@ public final class TaskQueueBuilder {
         return this;
     }
 
-    /**
-     * Selects a few ended tasks that stay beyond the history limit, in addition to those of earlier calls. Default: none.
-     *
-     * @param selection receives all tasks, the newest first; must not call the queue
-     */
-    public TaskQueueBuilder keep(Function<Collection<Task>, Set<TaskId>> selection) {
-        requireNonNull(selection, "selection");
-        Function<Collection<Task>, Set<TaskId>> earlier = kept;
-        this.kept = tasks -> Stream.of(earlier, selection)
-                .flatMap(each -> each.apply(tasks).stream())
-                .collect(Collectors.toSet());
+    /** Sets who learns how tasks end. Default: nobody. */
+    public TaskQueueBuilder digest(TaskDigest newDigest) {
+        this.digest = requireNonNull(newDigest, "digest");
         return this;
     }
 

@@ -7,7 +7,6 @@ import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload;
-import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.VerifyTask;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.job.queue.JobSubject;
@@ -23,9 +22,9 @@ import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskHandler;
+import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -33,27 +32,27 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Starts scheduled backups, verifications and test restores. A {@link RunPlanner} records the next runs. Safe for use by many threads. The members of a
- * cluster share one schedule, by {@link #claim}.
+ * cluster share one schedule, by their {@link Claims}.
  *
  * <p>The id of a scheduled backup is its time and four random bytes. So ids differ between nodes that share a location, and within one
  * second.
  */
-public class BackupScheduler implements TaskHandler {
+public final class BackupScheduler implements TaskHandler {
 
     public static final String TYPE = "schedule";
 
-    public static final JobType<String> JOB = new JobType<>(
+    public static final JobType<PlannedRun> JOB = new JobType<>(
             TYPE,
             "schedule",
             JobType.Start.AFTER_SIDECAR,
-            String.class,
-            text -> text,
-            text -> text,
+            PlannedRun.class,
+            PlannedRun::encode,
+            PlannedRun::decode,
             _ -> JobSubject.of(JobSubject.Role.BACKGROUND));
 
     private static final String IF_LATE = "The node was down or busy, and runs the job at its next planned time."
@@ -73,9 +72,27 @@ public class BackupScheduler implements TaskHandler {
     private final BackupMetrics metrics;
     private final RunPlanner planner;
     private final ScheduleReport report;
+    private final Claims claims;
     private final RandomGenerator random = new SecureRandom();
 
-    public BackupScheduler(JobServices services, BackupService backups) {
+    /** Decides which member of a cluster makes a run. */
+    @FunctionalInterface
+    public interface Claims {
+
+        /** A node on its own makes every run. */
+        Claims ALONE = (_, _, _, _) -> Optional.empty();
+
+        /**
+         * Claims the planned time of a run for a task of this node.
+         *
+         * @param isLate whether the task would only report that the run is left out
+         * @return empty if the claim has succeeded; otherwise the planned time of the run that another member has made instead
+         */
+        Optional<Instant> claim(TaskId task, PlannedRun run, Schedule schedule, boolean isLate) throws IOException;
+    }
+
+    public BackupScheduler(JobServices services, BackupService backups, Claims claims) {
+        this.claims = claims;
         this.policies = services.policies();
         this.clock = services.backup().clock();
         this.queue = services.queue();
@@ -101,12 +118,29 @@ public class BackupScheduler implements TaskHandler {
     }
 
     private static boolean hasBegun(Task task) {
-        return switch (task.type()) {
-            case BackupTask.TYPE -> hasMade(BackupRequest.decode(task.payload()).id());
-            case VerifyTask.TYPE, VerifyTask.TYPE_OF_ALL, TestRestoreTask.TYPE ->
-                StoredBackupTaskPayload.decode(task.payload()).backup().isEmpty();
-            default -> false;
+        if (BackupTask.JOB.matches(task)) {
+            return hasMade(BackupTask.JOB.inputOf(task).id());
+        }
+        return Stream.of(ScheduledJob.Kind.values())
+                        .anyMatch(kind -> kind != ScheduledJob.Kind.RETENTION
+                                && kind.label().equals(task.type()))
+                && task.input(StoredBackupTaskPayload.class)
+                        .filter(request -> request.backup().isEmpty())
+                        .isPresent();
+    }
+
+    /** Returns the saved text with which a retried job begins. That of a backup or a run of the schedule only says that it is retried. */
+    public static Optional<String> savedOnRetry(Task job) {
+        return switch (job.type()) {
+            case TYPE, BackupTask.TYPE -> Optional.of("{}");
+            case VerifyTask.TYPE_OF_ALL -> Optional.empty(); // It begins anew.
+            default -> job.saved();
         };
+    }
+
+    /** Tells whether an operator has retried a task of the schedule. Otherwise such a task saves only the id of its backup. */
+    private static boolean isRetriedRun(Task task) {
+        return task.saved().filter(text -> text.startsWith("{")).isPresent();
     }
 
     /** Keeps the schedule going after a run was canceled, or the clock was set. Called every few seconds. */
@@ -133,26 +167,18 @@ public class BackupScheduler implements TaskHandler {
     /** Schedules a backup at once at a location where a backup is damaged, if a policy wants backups there. */
     public void scheduleRepair(Location location) {
         ScheduledJob job = new ScheduledJob(ScheduledJob.Kind.REPAIR, location);
-        if (timing(job).isPresent() && planner.waiting(job).isEmpty()) {
+        if (planner.timing(job.recurring()).isPresent() && planner.waiting(job).isEmpty()) {
             Instant now = clock.instant();
-            queue.enqueue(TaskRequest.of(TYPE, new PlannedRun(job, "", now, now).encode()));
+            queue.enqueue(JOB.request(new PlannedRun(job, "", now, now)));
         }
     }
 
-    private Optional<JobTimetable> timing(ScheduledJob job) {
-        return planner.timing(
-                job.kind().makesBackup() ? new ScheduledJob(ScheduledJob.Kind.BACKUP, job.location()) : job);
-    }
-
     @Override
-    public final TaskResult run(TaskContext context) throws TaskFailure {
-        PlannedRun run = PlannedRun.of(context.task())
-                .orElseThrow(() -> TaskFailure.terminal(
-                        "This version does not know this kind of scheduled job, which another version has planned."
-                                + " The node plans its own jobs, so there is nothing to do."));
+    public TaskResult run(TaskContext context) throws TaskFailure {
+        PlannedRun run = JOB.inputOf(context.task());
         ScheduledJob job = run.job();
-        Optional<JobTimetable> timing = timing(job);
-        if (policies.paused() && EndedBackup.isRetriedRun(context.task())) {
+        Optional<JobTimetable> timing = planner.timing(job.recurring());
+        if (policies.paused() && isRetriedRun(context.task())) {
             throw TaskFailure.terminal(
                     "The job was not run, since " + policies.describePause() + ". Retry it after the pause.");
         }
@@ -161,11 +187,10 @@ public class BackupScheduler implements TaskHandler {
         }
         boolean isDecided = !job.kind().isRecurring() || context.saved().isPresent();
         if (isDecided || mayRun(context, run, timing.get())) {
-            switch (job.kind()) {
-                case BACKUP, REPAIR -> submitBackup(context, job.location());
-                case VERIFY_ALL -> submitOnce(VerifyTask.TYPE_OF_ALL, job.location());
-                case VERIFY_NEWEST -> submitOnce(VerifyTask.TYPE, job.location());
-                case TEST_RESTORE -> submitOnce(TestRestoreTask.TYPE, job.location());
+            if (job.kind().makesBackup()) {
+                submitBackup(context, job);
+            } else {
+                submitOnce(job.kind().label(), job.location());
             }
         }
         return TaskResult.none();
@@ -185,8 +210,8 @@ public class BackupScheduler implements TaskHandler {
         Optional<String> late = timing.whyLate(planned, now);
         Optional<Instant> ofAnother = Optional.empty();
         try {
-            ofAnother = claim(
-                    new RunClaim(context.task().id(), run.job(), schedule, run.after(), planned, late.isPresent()));
+            PlannedRun due = new PlannedRun(run.job(), run.schedule(), run.after(), planned);
+            ofAnother = claims.claim(context.task().id(), due, schedule, late.isPresent());
         } catch (IOException e) {
             if (!context.mayWait()) {
                 recordFailure(run.job(), now);
@@ -209,7 +234,7 @@ public class BackupScheduler implements TaskHandler {
     /** Tells whether a planned time has had its job. A clock that was briefly far behind passes that time again, which is no missed run. */
     private boolean hasSubmitted(ScheduledJob job, Schedule schedule, Instant planned) {
         return queue.tasks(TYPE)
-                .filter(task -> task.saved().isPresent() && !EndedBackup.isRetriedRun(task))
+                .filter(task -> task.saved().isPresent() && !isRetriedRun(task))
                 .flatMap(task -> PlannedRun.of(task)
                         .filter(run -> run.job().equals(job))
                         .map(run -> schedule.latest(run.planned(), task.updatedAt()))
@@ -217,30 +242,10 @@ public class BackupScheduler implements TaskHandler {
                 .anyMatch(planned::equals);
     }
 
-    /** Tells whether a task of the schedule has failed to begin a job of a type. */
-    public static boolean hasLeftOut(Task task, String type, Location location) {
-        return task.type().equals(TYPE)
-                && task.state() == TaskState.FAILED
-                && PlannedRun.of(task)
-                        .map(PlannedRun::job)
-                        .filter(job -> job.kind().label().equals(type)
-                                && job.location().equals(location))
-                        .isPresent();
-    }
-
     private void recordFailure(ScheduledJob job, Instant now) {
         if (job.kind().makesBackup()) {
             metrics.backup().recordEnd(JobOutcome.FAILED, now);
         }
-    }
-
-    /**
-     * Claims a planned time for a task of this node.
-     *
-     * @return empty if the claim has succeeded; otherwise the planned time of the run that another member has made instead
-     */
-    protected Optional<Instant> claim(RunClaim claim) throws IOException {
-        return Optional.empty();
     }
 
     /**
@@ -253,8 +258,7 @@ public class BackupScheduler implements TaskHandler {
                 || !backup.progress().phase().isEmpty()) {
             return Optional.empty();
         }
-        Optional<String> id =
-                Optional.of(BackupRequest.decode(backup.payload()).id().value());
+        Optional<String> id = Optional.of(BackupTask.JOB.inputOf(backup).id().value());
         return queue.tasks(TYPE)
                 .filter(task -> task.saved().equals(id))
                 .findFirst()
@@ -269,9 +273,10 @@ public class BackupScheduler implements TaskHandler {
                 .map(reason -> Sentences.join(reason, backup.lastError().orElse(IF_LATE)));
     }
 
-    private void submitBackup(TaskContext context, Location location) {
+    private void submitBackup(TaskContext context, ScheduledJob job) {
+        Location location = job.location();
         BackupId id = backupId(context);
-        if (isActive(BackupTask.TYPE, task -> isOfAllTables(task, location) && !isStuckWithRestore(task))) {
+        if (job.unfinished(queue.tasks()).anyMatch(task -> !isStuckWithRestore(task))) {
             LOG.info("Skipped a scheduled backup at {}: another is pending or running", location);
             return;
         }
@@ -280,19 +285,19 @@ public class BackupScheduler implements TaskHandler {
 
     /** An operator's backup passes no stalled restore, so it cannot stand in for a scheduled one. */
     private static boolean isStuckWithRestore(Task backup) {
-        BackupRequest request = BackupRequest.decode(backup.payload());
+        BackupRequest request = BackupTask.JOB.inputOf(backup);
         return request.isBehindRestore() && request.requester() != BackupRequest.Requester.SCHEDULE;
     }
 
     /** Returns the same id in each attempt, so that no backup is submitted twice. */
     private BackupId backupId(TaskContext context) {
-        boolean isRetried = EndedBackup.isRetriedRun(context.task());
+        boolean isRetried = isRetriedRun(context.task());
         Optional<String> saved = context.saved().filter(any -> !isRetried);
         if (saved.isPresent()) {
             return new BackupId(saved.get());
         }
         BackupId id = BackupId.generate(BackupId.SCHEDULED_PREFIX, clock.instant(), random);
-        if (!isRetried) { // That task keeps its earlier failure there.
+        if (!isRetried) { // The saved text of that task says that it is retried.
             context.save(id.value());
         }
         return id;
@@ -303,34 +308,11 @@ public class BackupScheduler implements TaskHandler {
         return id.value().startsWith(BackupId.SCHEDULED_PREFIX);
     }
 
-    /**
-     * Tells whether a backup, cleanup, verification or test restore does all the work that recurs at a location. The test restore of a backup that an
-     * operator has chosen counts only if it shows that test restores work again.
-     */
-    public static boolean doesScheduledWork(Task job, Location location) {
-        if (job.type().equals(BackupTask.TYPE)) {
-            return isOfAllTables(job, location);
-        }
-        StoredBackupTaskPayload request = StoredBackupTaskPayload.decode(job.payload());
-        return request.location().equals(location)
-                && !request.dryRun()
-                && ((request.backup().isEmpty() && request.selection().isEmpty())
-                        || (job.type().equals(TestRestoreTask.TYPE) && job.state() == TaskState.COMPLETED));
-    }
-
-    private static boolean isOfAllTables(Task backup, Location location) {
-        BackupRequest request = BackupRequest.decode(backup.payload());
-        return request.tables().isEmpty() && request.location().equals(location);
-    }
-
     private void submitOnce(String type, Location location) {
         String request = new StoredBackupTaskPayload.All(location, false).encode();
-        if (!isActive(type, task -> task.payload().equals(request))) {
+        if (queue.tasks(type)
+                .noneMatch(task -> !task.state().isFinal() && task.payload().equals(request))) {
             queue.enqueue(TaskRequest.of(type, request));
         }
-    }
-
-    private boolean isActive(String type, Predicate<Task> which) {
-        return queue.tasks(type).anyMatch(task -> !task.state().isFinal() && which.test(task));
     }
 }

@@ -2,12 +2,10 @@ package dev.outrigger.backup.internal.job.schedule;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.task.Task;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -22,24 +20,25 @@ import java.util.Optional;
  * @param after the planned time of the run before, or the time at which the schedule has begun
  * @param planned the time of this run, without its random delay
  */
-record PlannedRun(ScheduledJob job, String schedule, Instant after, Instant planned) {
+public record PlannedRun(ScheduledJob job, String schedule, Instant after, Instant planned) {
 
     private static final int VERSION = 2;
 
-    /** Returns the run of a task; empty if its payload is malformed, or of a later version. */
+    /** Returns the run of a task; empty if it has another type, or an unreadable payload. */
     static Optional<PlannedRun> of(Task task) {
-        try {
-            JsonObject json = JsonReader.object(task.payload().getBytes(UTF_8));
-            return ScheduledJob.decode(json.string("job"))
-                    .filter(any -> json.longValue("version") == VERSION)
-                    .map(job -> new PlannedRun(
-                            job,
-                            json.string("schedule"),
-                            Instant.parse(json.string("after")),
-                            Instant.parse(json.string("planned_at"))));
-        } catch (JsonFormatException | DateTimeException e) {
-            return Optional.empty();
-        }
+        return task.input(PlannedRun.class);
+    }
+
+    /** @throws RuntimeException if the payload is malformed, or of a later version */
+    static PlannedRun decode(String payload) {
+        JsonObject json = JsonReader.object(payload.getBytes(UTF_8));
+        return new PlannedRun(
+                ScheduledJob.decode(json.string("job"))
+                        .filter(any -> json.longValue("version") == VERSION)
+                        .orElseThrow(() -> new IllegalArgumentException("another version has planned this job")),
+                json.string("schedule"),
+                Instant.parse(json.string("after")),
+                Instant.parse(json.string("planned_at")));
     }
 
     String encode() {

@@ -1,34 +1,70 @@
 package dev.outrigger.backup.internal.job.schedule;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.host.calendar.Schedule;
+import dev.outrigger.backup.internal.operation.restore.RestorePlan;
+import dev.outrigger.backup.spi.RestoreId;
+import dev.outrigger.json.JsonFormatException;
+import dev.outrigger.json.JsonObject;
+import dev.outrigger.json.JsonReader;
+import dev.outrigger.json.JsonWriter;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.TaskId;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
- * The planned time that a task wants to take for the whole cluster.
+ * The entry of the plan store that tells which member has taken the last planned time of a job.
  *
- * @param after the last run that the task's member knew of when it began to wait
- * @param isLate whether the task would only report that the run is left out
+ * @param planned without the random delay, so that delays do not add up
+ * @param leftOut whether the member has only reported that it was too late
  */
-public record RunClaim(
-        TaskId task, ScheduledJob job, Schedule schedule, Instant after, Instant planned, boolean isLate) {
+public record RunClaim(Instant planned, String member, String task, boolean leftOut) {
 
     private static final Log LOG = Log.of("outrigger.backup");
+    private static final int NAME_DIGITS = 32;
 
-    /** Tells whether the last run of the cluster has made this one unnecessary. */
-    public boolean isCoveredBy(Instant last, Instant now) {
-        if (!schedule.next(last).isAfter(planned) || BackupScheduler.isFarAhead(last, job, now)) {
+    public static RestoreId nameOf(ScheduledJob job) {
+        return new RestoreId(RestorePlan.NO_PLAN_PREFIX
+                + Sha256.of(job.encode().getBytes(UTF_8)).hex().substring(0, NAME_DIGITS));
+    }
+
+    /** Tells whether this run of the cluster has made another unnecessary. */
+    boolean covers(PlannedRun run, Schedule schedule, Instant now) {
+        if (!schedule.next(planned).isAfter(run.planned()) || BackupScheduler.isFarAhead(planned, run.job(), now)) {
             return false;
         }
-        if (!last.isAfter(now.plus(BackupScheduler.MAX_CLOCK_DIFFERENCE))) {
+        if (!planned.isAfter(now.plus(BackupScheduler.MAX_CLOCK_DIFFERENCE))) {
             return true;
         }
         LOG.warn(
                 "The scheduled job '{}' last ran in the cluster at {}, which is in the future: the clock of a member is or was wrong",
-                job.encode(),
-                last);
+                run.job().encode(),
+                planned);
         // If this member has known of that run for a whole interval, the next one is due whatever the clocks show.
-        return schedule.followsWallClock() || !last.equals(after);
+        return schedule.followsWallClock() || !planned.equals(run.after());
+    }
+
+    /** Returns empty for unreadable content, which the next run replaces. */
+    static Optional<RunClaim> decode(byte[] content) {
+        try {
+            JsonObject json = JsonReader.object(content);
+            return Optional.of(new RunClaim(
+                    Instant.parse(json.string("last_begun_at")),
+                    json.optionalString("member").orElse(""),
+                    json.optionalString("task").orElse(""),
+                    json.optionalBoolean("left_out").orElse(false)));
+        } catch (JsonFormatException | DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    byte[] encode() {
+        return JsonWriter.object(json -> json.field("last_begun_at", planned)
+                .field("member", member)
+                .field("task", task)
+                .field("left_out", leftOut));
     }
 }

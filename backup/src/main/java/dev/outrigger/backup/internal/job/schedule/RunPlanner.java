@@ -147,7 +147,7 @@ final class RunPlanner {
     }
 
     private static TaskRequest request(ScheduledJob job, JobTimetable timing, Instant after, Instant planned) {
-        return TaskRequest.of(BackupScheduler.TYPE, new PlannedRun(job, timing.signature(), after, planned).encode());
+        return BackupScheduler.JOB.request(new PlannedRun(job, timing.signature(), after, planned));
     }
 
     void cancel(Task task) {

@@ -1,13 +1,13 @@
 package dev.outrigger.backup.internal.node.cluster;
 
-import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreService;
 import dev.outrigger.backup.internal.job.RestoreTask;
 import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
-import dev.outrigger.backup.internal.job.schedule.LatestBackupOutcomes;
+import dev.outrigger.backup.internal.job.schedule.ScheduleTable;
+import dev.outrigger.backup.internal.job.schedule.SharedSchedule;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.node.cluster.restore.ClusterRestores;
 import dev.outrigger.backup.internal.node.cluster.restore.DeadBackupClaimExpiry;
@@ -24,6 +24,7 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.concurrent.RepeatingThread;
 import dev.outrigger.http.Route;
+import dev.outrigger.log.Log;
 import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskOptions;
@@ -34,6 +35,8 @@ import java.util.Optional;
 
 /** A member of a cluster: creates and connects the parts of backup and restore that only a member needs. */
 public final class ClusterTopology implements Topology {
+
+    private static final Log LOG = Log.of("outrigger.backup");
 
     /** The number of restores that are followed at the same time, each by a waiting thread. More restores can run. */
     private static final int MAX_FOLLOWED_RESTORES = 4;
@@ -54,9 +57,10 @@ public final class ClusterTopology implements Topology {
     private final HttpMemberClient members;
     private final ReplacementQuery replacementQuery;
     private final ReconcilerThread reconcilerThread;
+    private final SharedSchedule schedule;
     private final RepeatingThread latestSharing;
 
-    private ClusterTopology(ClusterContext cluster, JobServices services, LatestBackupOutcomes latest) {
+    private ClusterTopology(ClusterContext cluster, JobServices services, ScheduleTable schedules) {
         this.services = services;
         this.placement = cluster.placement();
         this.pollInterval = cluster.pollInterval();
@@ -77,8 +81,13 @@ public final class ClusterTopology implements Topology {
                 pollInterval.multipliedBy(2),
                 (staging, others) ->
                         new Reconciler(services.restore(), placement, restores, staging, others, cluster.clock()));
-        this.latestSharing = latest.sharing(
-                services.restore().plans(), pollInterval.multipliedBy(POLLS_PER_SHARING), services.missing()::share);
+        this.schedule = schedules.shareIn(services.restore().plans(), placement.self());
+        Duration interval = pollInterval.multipliedBy(POLLS_PER_SHARING);
+        this.latestSharing = new RepeatingThread("outrigger-backup-latest", LOG, interval, () -> {
+            schedule.exchange();
+            services.missing().share();
+            return interval.toNanos();
+        });
     }
 
     /** Creates the topology of a member. */
@@ -96,8 +105,8 @@ public final class ClusterTopology implements Topology {
         }
 
         @Override
-        public Topology create(JobServices services, LatestBackupOutcomes latest) {
-            return new ClusterTopology(cluster, services, latest);
+        public Topology create(JobServices services, ScheduleTable schedules) {
+            return new ClusterTopology(cluster, services, schedules);
         }
     }
 
@@ -130,8 +139,8 @@ public final class ClusterTopology implements Topology {
     }
 
     @Override
-    public BackupScheduler newScheduler(BackupService backups) {
-        return new ClusterScheduler(services, backups, placement.self());
+    public BackupScheduler.Claims runClaims() {
+        return schedule;
     }
 
     @Override

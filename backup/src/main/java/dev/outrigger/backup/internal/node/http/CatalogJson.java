@@ -8,7 +8,7 @@ import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.job.PartialRestoreStatus;
 import dev.outrigger.backup.internal.job.StoredBackupService;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
-import dev.outrigger.backup.internal.job.schedule.EndedBackup;
+import dev.outrigger.backup.internal.job.schedule.EndedRun;
 import dev.outrigger.backup.internal.job.schedule.NextBackup;
 import dev.outrigger.backup.internal.job.schedule.PolicyEffectsText;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
@@ -29,7 +29,7 @@ final class CatalogJson {
 
     private CatalogJson() {}
 
-    static byte[] page(BackupPage page, SublocationsWithBackups below, Optional<EndedBackup> failure) {
+    static byte[] page(BackupPage page, SublocationsWithBackups below, Optional<EndedRun> failure) {
         return JsonWriter.object(json -> {
             json.objects("backups", page.backups(), (fields, entry) -> write(fields, entry, page))
                     .field("truncated", page.truncated())
@@ -43,7 +43,7 @@ final class CatalogJson {
      * Returns the backups of several locations: {@code {backups, truncated, next:null, locations:[{location, error}], next_backup_at, writer,
      * restored_at, replacement, latest_failure, …}}.
      */
-    static byte[] overview(AllLocationsListing.Result result, Optional<EndedBackup> failure) {
+    static byte[] overview(AllLocationsListing.Result result, Optional<EndedRun> failure) {
         return JsonWriter.object(json -> {
             json.objects("backups", result.backups(), (fields, found) -> write(fields, found.entry(), found.page()))
                     .field("truncated", result.truncated())
@@ -94,7 +94,7 @@ final class CatalogJson {
         }
     }
 
-    private static void writeFailure(JsonWriter json, Optional<EndedBackup> failure) {
+    private static void writeFailure(JsonWriter json, Optional<EndedRun> failure) {
         failure.ifPresent(backup -> json.field("latest_failure", backup.outcome())
                 .field("latest_failure_at", backup.at())
                 .field("latest_failure_location", backup.location()));

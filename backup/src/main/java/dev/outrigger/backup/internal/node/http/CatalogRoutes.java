@@ -7,8 +7,8 @@ import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.job.StoredBackupService;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.VerifyTask;
-import dev.outrigger.backup.internal.job.schedule.EndedBackup;
-import dev.outrigger.backup.internal.job.schedule.LatestBackupOutcomes;
+import dev.outrigger.backup.internal.job.schedule.EndedRun;
+import dev.outrigger.backup.internal.job.schedule.LatestBackupCheck;
 import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.operation.deletion.BackupSelection;
@@ -55,14 +55,14 @@ public final class CatalogRoutes {
 
     private final StoredBackupService storedBackups;
     private final AllLocationsListing overview;
-    private final LatestBackupOutcomes latest;
+    private final LatestBackupCheck latest;
     private final RequestDefaults defaults;
     private final JobResponse jobResponse;
 
     private CatalogRoutes(
             StoredBackupService storedBackups,
             AllLocationsListing overview,
-            LatestBackupOutcomes latest,
+            LatestBackupCheck latest,
             RequestDefaults defaults,
             JobResponse jobResponse) {
         this.storedBackups = storedBackups;
@@ -75,7 +75,7 @@ public final class CatalogRoutes {
     public static List<Route> of(
             StoredBackupService storedBackups,
             AllLocationsListing overview,
-            LatestBackupOutcomes latest,
+            LatestBackupCheck latest,
             RequestDefaults defaults,
             JobResponse jobResponse,
             SidecarContext sidecar) {
@@ -131,7 +131,7 @@ public final class CatalogRoutes {
         BackupPage page = storedBackups.listOnRequest(location, limit, cursor);
         SublocationsWithBackups below =
                 page.backups().isEmpty() && cursor.isEmpty() ? overview.below(location) : SublocationsWithBackups.NONE;
-        Optional<EndedBackup> failure = latest.failures().stream()
+        Optional<EndedRun> failure = latest.failures().stream()
                 .filter(backup -> backup.location().equals(location.toString()))
                 .findFirst();
         return Response.json(200, CatalogJson.page(page, below, failure));

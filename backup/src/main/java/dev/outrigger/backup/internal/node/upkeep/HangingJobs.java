@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node.upkeep;
 
+import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskProgress;
@@ -28,11 +29,11 @@ final class HangingJobs {
     }
 
     /** Returns a problem for each running job whose position has not changed for {@link #MAX_STANDSTILL}. */
-    synchronized List<UpkeepProblem> find(List<RecurringJob> recurring, Collection<Task> jobs, long nanoTime) {
+    synchronized List<UpkeepProblem> find(List<ScheduledJob> recurring, Collection<Task> jobs, long nanoTime) {
         Map<Position, Long> before = reachedAt;
         reachedAt = new HashMap<>();
         List<UpkeepProblem> found = new ArrayList<>();
-        for (RecurringJob kind : recurring) {
+        for (ScheduledJob kind : recurring) {
             for (Task job : kind.unfinished(jobs)
                     .filter(each -> each.state() == TaskState.RUNNING)
                     .toList()) {
@@ -40,7 +41,7 @@ final class HangingJobs {
                 reachedAt.put(Position.of(job), since);
                 if (nanoTime - since >= MAX_STANDSTILL.toNanos()) {
                     found.add(new UpkeepProblem(
-                            kind.name() + " at " + kind.location() + " has made no progress for a day",
+                            kind.describe() + " has made no progress for a day",
                             "Check whether the disk or store hangs, or the host's throttle holds up job " + job.id()
                                     + ". A restart of the node begins that job again"));
                 }

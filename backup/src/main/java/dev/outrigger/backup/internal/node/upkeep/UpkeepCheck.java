@@ -6,15 +6,14 @@ import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.StoredBackupService;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
-import dev.outrigger.backup.internal.job.schedule.JobDeadlines;
+import dev.outrigger.backup.internal.job.schedule.ScheduleTable;
+import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
-import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskId;
 import dev.outrigger.text.Sentences;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,14 +22,12 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * The check {@code backup-upkeep}: fails while there is an {@link UpkeepProblem} at a location with a policy, or a leftover. Not critical, since the node serves its
- * data all the same. It stores nothing: the location and the records of the node tell it everything again after a restart. Safe for use by many threads.
+ * data all the same. It stores nothing: the location and the table of schedules tell it everything again after a restart. Safe for use by many threads.
  */
 public final class UpkeepCheck implements HealthCheck {
 
@@ -49,11 +46,11 @@ public final class UpkeepCheck implements HealthCheck {
 
     private final JobServices services;
     private final List<MonitoredLocation> locations;
-    private final List<RecurringJob> unlessPaused;
+    private final List<ScheduledJob> unlessPaused;
     private final BooleanSupplier started;
     private final AllTablesLostDetector lostTables;
     private final StoredBackupService storedBackups;
-    private final JobDeadlines deadlines;
+    private final ScheduleTable schedules;
     private final LeftoverMonitor leftovers;
     private final HangingJobs hanging = new HangingJobs();
 
@@ -66,29 +63,24 @@ public final class UpkeepCheck implements HealthCheck {
     public UpkeepCheck(
             JobServices services,
             StoredBackupService storedBackups,
-            JobDeadlines deadlines,
+            ScheduleTable schedules,
             TableWriter writer,
             List<Location> roots,
             BooleanSupplier started) {
         this.services = services;
         this.storedBackups = storedBackups;
-        this.deadlines = deadlines;
+        this.schedules = schedules;
         this.lostTables = new AllTablesLostDetector(() -> writer.tables(services.backup()));
         List<Location> ofPolicies = services.policies().locations();
         this.locations = (ofPolicies.isEmpty() ? roots : ofPolicies)
                 .stream()
                         .map(location -> new MonitoredLocation(location, services, lostTables))
                         .toList();
-        this.unlessPaused = RecurringJob.of(services.policies());
+        this.unlessPaused = schedules.recurring().stream()
+                .filter(job -> !job.kind().makesBackup())
+                .toList();
         this.started = started;
         this.leftovers = new LeftoverMonitor(services.restore().leftovers(), services.nanoTime());
-    }
-
-    /** Returns the jobs whose records the check needs, beyond the history of the queue. */
-    public static Set<TaskId> jobsToKeep(ConfiguredPolicies policies, Collection<Task> newestFirst) {
-        return RecurringJob.of(policies).stream()
-                .flatMap(job -> job.jobsToKeep(newestFirst))
-                .collect(Collectors.toSet());
     }
 
     @Override
@@ -150,24 +142,23 @@ public final class UpkeepCheck implements HealthCheck {
 
     /** Returns the problems of recurring jobs. Also submits a new cleanup where retention has failed. */
     private List<UpkeepProblem> checkJobs() {
-        List<RecurringJob> recurring = services.policies().paused() ? List.of() : unlessPaused;
+        List<ScheduledJob> recurring = services.policies().paused() ? List.of() : unlessPaused;
         Collection<Task> jobs = services.queue().tasks();
         Instant now = services.backup().clock().instant();
         List<UpkeepProblem> found = new ArrayList<>(
                 hanging.find(recurring, jobs, services.nanoTime().getAsLong()));
-        for (RecurringJob job : recurring) {
-            Instant settledUntil = job.scheduled().map(deadlines::settledUntil).orElse(Instant.EPOCH);
-            Optional<UpkeepProblem> failing = job.problem(
+        for (ScheduledJob job : recurring) {
+            RepeatedFailures failures = new RepeatedFailures(job, schedules.row(job));
+            Optional<UpkeepProblem> failing = failures.problem(
                     jobs,
-                    services.queue()::lastErrorIsOutage,
-                    settledUntil,
+                    schedules.settledUntil(job),
                     services.backup().adminApi().get());
             failing.ifPresent(found::add);
-            job.scheduled()
-                    .flatMap(deadlines::overdue)
+            schedules
+                    .overdue(job)
                     .filter(overdue -> overdue.isUnfinished() || failing.isEmpty())
                     .ifPresent(overdue -> found.add(new UpkeepProblem(overdue.cause(), overdue.remedy())));
-            if (started.getAsBoolean() && job.needsCleanup(jobs, now)) {
+            if (started.getAsBoolean() && failures.needsCleanup(jobs, now)) {
                 try {
                     storedBackups.submitCleanupOnce(job.location());
                 } catch (TaskRefusedException | TaskStoreException e) {

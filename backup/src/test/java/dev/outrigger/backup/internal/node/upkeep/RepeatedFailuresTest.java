@@ -6,8 +6,9 @@ import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
-import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
-import dev.outrigger.backup.spi.BackupPolicy;
+import dev.outrigger.backup.internal.job.schedule.EndedRun;
+import dev.outrigger.backup.internal.job.schedule.ScheduleRow;
+import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
@@ -16,19 +17,17 @@ import dev.outrigger.task.TaskResult;
 import dev.outrigger.task.TaskState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class RecurringJobTest {
+class RepeatedFailuresTest {
 
     private static final Location AT = Location.parse("s3://bucket/backups");
-    private static final RecurringJob DAILY = RecurringJob.of(new ConfiguredPolicies(
-                    List.of(BackupPolicy.at(AT.toString()).proveEvery(Duration.ofDays(1)))))
-            .get(0);
+    private static final ScheduledJob DAILY = new ScheduledJob(ScheduledJob.Kind.TEST_RESTORE, AT);
     private static final StoredBackupTaskPayload SCHEDULED = new StoredBackupTaskPayload.All(AT, false);
     private static final StoredBackupTaskPayload REQUESTED =
             new StoredBackupTaskPayload.One(AT, new BackupId("b1"), false);
@@ -64,7 +63,15 @@ class RecurringJobTest {
     }
 
     private static Optional<UpkeepProblem> problem(List<Task> newestFirst, Instant settledUntil) {
-        return DAILY.problem(newestFirst, job -> false, settledUntil, AdminApi.withoutPrefix());
+        return new RepeatedFailures(DAILY, row(newestFirst)).problem(List.of(), settledUntil, AdminApi.withoutPrefix());
+    }
+
+    private static ScheduleRow row(List<Task> newestFirst) {
+        ScheduleRow row = ScheduleRow.EMPTY;
+        for (Task job : newestFirst.reversed()) {
+            row = DAILY.isDoneBy(job) ? row.with(EndedRun.of(job).orElseThrow()) : row;
+        }
+        return row;
     }
 
     private static Task failed(int day) {
@@ -112,15 +119,13 @@ class RecurringJobTest {
     }
 
     @Test
-    void theKeptJobsTellTheSameAsAll() {
-        List<Task> all =
-                List.of(failed(6), failed(5), failed(4), failed(3), job(2, SCHEDULED, TaskState.COMPLETED), failed(1));
+    void aRowIsBoundedAndStillTellsSinceWhenTheJobFails() {
+        List<Task> all = new ArrayList<>(List.of(failed(1), job(2, SCHEDULED, TaskState.COMPLETED)));
+        IntStream.range(3, 40).forEach(day -> all.add(failed(day)));
 
-        Set<TaskId> ids = DAILY.jobsToKeep(all).collect(Collectors.toSet());
-
-        assertThat(ids).hasSize(3);
-        assertThat(problem(all.stream().filter(job -> ids.contains(job.id())).toList(), day(0)))
+        assertThat(row(all.reversed()).runs()).hasSize(10);
+        assertThat(problem(all.reversed(), day(0)))
                 .isPresent()
-                .isEqualTo(problem(all, day(0)));
+                .isEqualTo(problem(List.of(failed(39), failed(3)), day(0)));
     }
 }
