@@ -24,19 +24,23 @@ import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** The manifests and index entries of a writer's backups, without data files. They are computed when they are read, and need no memory. */
+/** The manifests and index entries of a writer's backups, without data files. They are computed when they are read, and need little memory. */
 final class GeneratedBackups {
 
     private static final Sha256 EMPTY = Sha256.of(new byte[0]);
 
     final AtomicInteger reads = new AtomicInteger();
     volatile int count;
+
+    /** The length of each manifest that was listed, by its sequence number. Guarded by this. */
+    private int[] lengths = new int[0];
 
     private final String writer;
     private final ManifestSigner signer;
@@ -124,7 +128,21 @@ final class GeneratedBackups {
 
     private byte[] read(ObjectName name) {
         reads.incrementAndGet();
-        return signer.codec().encode(manifest(Integer.parseInt(name.value().substring(2, 9))));
+        return signer.codec().encode(manifest(sequence(name)));
+    }
+
+    private static int sequence(ObjectName manifest) {
+        return Integer.parseInt(manifest.value().substring(2, 9));
+    }
+
+    private synchronized int length(int sequence) {
+        if (sequence >= lengths.length) {
+            lengths = Arrays.copyOf(lengths, Math.max(sequence, count) + 1);
+        }
+        if (lengths[sequence] == 0) {
+            lengths[sequence] = signer.codec().encode(manifest(sequence)).length;
+        }
+        return lengths[sequence];
     }
 
     private List<StoredObject> list(String prefix, String after, int limit) {
@@ -153,7 +171,8 @@ final class GeneratedBackups {
         return position < count ? name(position + 1) : indexEntry(position - count + 1);
     }
 
-    private static StoredObject listed(ObjectName name) {
-        return new StoredObject(name, 1, "version-of-" + name);
+    private StoredObject listed(ObjectName name) {
+        int bytes = BackupNames.idOfManifest(name).isPresent() ? length(sequence(name)) : 1;
+        return new StoredObject(name, bytes, "version-of-" + name);
     }
 }

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 class ResumingInputStreamTest {
 
     private static final byte[] CONTENT = ObjectStoreContract.content(1_000);
-    private static final StoredObject OBJECT = new StoredObject(new ObjectName("a"), CONTENT.length, "v1");
 
     private final List<Long> positions = new ArrayList<>();
 
@@ -51,7 +50,7 @@ class ResumingInputStreamTest {
     void aFailureThatNoAttemptCuresEndsTheReadAtOnce() throws Exception {
         StoreException refusal = new StoreException(StoreException.Kind.REFUSED, "403");
         for (IOException end :
-                List.of(refusal, new ChangedObjectException(OBJECT.name()), new InterruptedIOException("stop"))) {
+                List.of(refusal, new ChangedObjectException(new ObjectName("a")), new InterruptedIOException("stop"))) {
             positions.clear();
             try (InputStream in = resuming(position -> {
                 throw end;

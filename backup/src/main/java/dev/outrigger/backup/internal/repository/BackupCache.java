@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +42,10 @@ public final class BackupCache {
     private static final int ENTRY_BYTES = 800;
 
     private static final int RECIPIENT_BYTES = 110;
+
+    /** Limits the names that new lists can share with earlier ones. Some hosts never use a name twice. */
+    private static final int MAX_RECENT_NAMES = 20_000;
+
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final List<Mark> MARKS = List.of(Mark.values());
 
@@ -56,7 +61,8 @@ public final class BackupCache {
 
     // Guarded by this.
     private final Map<Key, Kept> summaries = new LinkedHashMap<>(16, 0.75f, true);
-    private final Map<Object, WeakReference<Object>> shared = new WeakHashMap<>();
+    private final Map<List<TableName>, WeakReference<List<TableName>>> lists = new WeakHashMap<>();
+    private final Map<TableName, TableName> recentNames = new HashMap<>();
     private final TableMemory tables = new TableMemory();
     private long entryBytes;
 
@@ -168,22 +174,18 @@ public final class BackupCache {
      * would otherwise need a million names.
      */
     synchronized List<TableName> share(List<TableName> names) {
-        return intern(
-                shared.containsKey(names)
-                        ? names
-                        : names.stream().map(this::intern).toList());
-    }
-
-    /** Guarded by this. */
-    @SuppressWarnings("unchecked") // An equal value has the same type.
-    private <T> T intern(T value) {
-        WeakReference<Object> reference = shared.get(value);
-        Object known = reference == null ? null : reference.get();
-        if (known == null) {
-            shared.put(value, new WeakReference<>(value));
-            return value;
+        WeakReference<List<TableName>> reference = lists.get(names);
+        List<TableName> list = reference == null ? null : reference.get();
+        if (list == null) {
+            if (recentNames.size() > Math.max(MAX_RECENT_NAMES, 2 * names.size())) {
+                recentNames.clear();
+            }
+            list = names.stream()
+                    .map(name -> recentNames.computeIfAbsent(name, same -> same))
+                    .toList();
+            lists.put(list, new WeakReference<>(list));
         }
-        return (T) known;
+        return list;
     }
 
     /**

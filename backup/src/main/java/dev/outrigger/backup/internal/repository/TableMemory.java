@@ -9,7 +9,7 @@ import java.util.Set;
 public final class TableMemory {
 
     private static final int LIST_BYTES = 130;
-    private static final int NAME_BYTES = 150;
+    private static final int NAME_BYTES = 80;
     private static final int REFERENCE_BYTES = 4;
 
     /** How many backups have each list, and how many lists have each name. */

@@ -182,7 +182,7 @@ class BackupCacheTest {
     @Test
     void theLeastRecentlyUsedBackupIsRemovedFirst() {
         for (int number = 0; number < 20; number++) {
-            put(number, tables(number + "x".repeat(85), 4_100)); // About a million bytes.
+            put(number, tables(number + "x".repeat(85), 5_750)); // About a million bytes.
             assertThat(cache.summary(key(0), Detail.CONTENTS)).isPresent();
         }
 

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 final class RetentionExplainer implements CatalogScan.Observer {
 
     static final int MAX_BACKUPS = 15_000;
-    private static final int MAX_TABLE_BYTES = 8_000_000;
+    private static final int MAX_TABLE_BYTES = 12_000_000;
 
     private final BackupContext context;
     private final Optional<RetentionRule> rule;

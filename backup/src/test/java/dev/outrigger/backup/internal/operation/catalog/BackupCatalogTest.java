@@ -378,7 +378,7 @@ class BackupCatalogTest {
                 .summaries()
                 .cached(listed, VerificationHistory.NONE, BackupSummary.Detail.TABLES)
                 .orElseThrow();
-        List<TableName> many = IntStream.range(0, 42_000)
+        List<TableName> many = IntStream.range(0, 75_000)
                 .mapToObj(number -> new TableName("x".repeat(90) + number))
                 .toList();
         repository

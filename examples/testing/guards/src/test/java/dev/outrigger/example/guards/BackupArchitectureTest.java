@@ -79,7 +79,7 @@ class BackupArchitectureTest {
                 .containsOnly("BackupMarker", "DamagedFile");
     }
 
-    /** The catalog has a cache, and a deletion must decide by what is at the location now. */
+    /** The catalog answers from the cache, and a deletion must decide by what is at the location now. */
     @Test
     void noPackageThatDeletesUsesTheCatalog() {
         assertThat(BACKUP.stream()
