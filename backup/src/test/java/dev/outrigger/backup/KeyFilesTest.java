@@ -91,7 +91,7 @@ class KeyFilesTest {
         assertThat(check().status()).isEqualTo(HealthResult.healthy().status());
 
         Path version = Files.createDirectory(directory.resolve("..1"));
-        Files.writeString(version.resolve("key"), "\uFEFF" + ONLINE.file().reveal(), UTF_16LE);
+        Files.writeString(version.resolve("key"), "\uFEFF" + ONLINE.file().reveal());
         Path link = Files.createSymbolicLink(directory.resolve("..data"), version);
         assertThat(restore()).startsWith("200 ");
 
@@ -111,13 +111,13 @@ class KeyFilesTest {
         assertThat(node.get("/jobs/" + verification)).contains("Nothing was decrypted", file.toString(), "line 3");
 
         Files.writeString(file, ONLINE.identity(), UTF_16LE);
-        assertUnusable(file.toString(), "UTF-16 without a byte order mark");
+        assertUnusable(file.toString(), "Save the file as UTF-8");
         Files.writeString(file, POST_QUANTUM);
         assertUnusable(file.toString(), "another type");
         Files.writeString(file, "");
         assertUnusable(file.toString(), "empty");
         makeHuge();
-        assertUnusable(file.toString(), "too long");
+        assertUnusable(file.toString(), "larger than 1 MiB");
         Files.delete(file);
         Files.createDirectory(file);
         assertUnusable(file.toString(), "a directory");
@@ -191,7 +191,7 @@ class KeyFilesTest {
         for (String setting : List.of(SIGNING, ACCEPTED, RECIPIENTS)) {
             assertThatThrownBy(() -> startWith(setting, file))
                     .isInstanceOf(IOException.class)
-                    .hasMessageStartingWith("Cannot read " + file + " (" + setting + "): it has more than 1 MiB");
+                    .hasMessageStartingWith("Cannot read " + file + " (" + setting + "): it is larger than 1 MiB");
             assertThatThrownBy(() -> startWith(setting, file + "2"))
                     .hasMessageContaining(file + "2 (" + setting + "): it does not exist");
         }

@@ -1,5 +1,6 @@
 package dev.outrigger.file;
 
+import dev.outrigger.file.internal.BoundedInput;
 import dev.outrigger.file.internal.Digests;
 import dev.outrigger.file.internal.WatchedFiles;
 import dev.outrigger.file.internal.WatchedFiles.NamedFileException;
@@ -73,7 +74,7 @@ public final class AccessFile<T> implements WatchedResource {
 
         /** Creates a format for files of at most 1 MiB. */
         public Format(String name, String what, T nothing, Parser<T> parser) {
-            this(name, what, WatchedFiles.MAX_BYTES, nothing, parser);
+            this(name, what, BoundedInput.MAX_BYTES, nothing, parser);
         }
     }
 

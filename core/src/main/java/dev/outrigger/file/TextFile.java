@@ -1,9 +1,11 @@
 package dev.outrigger.file;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.outrigger.file.internal.BoundedInput;
 import dev.outrigger.file.internal.FileFailures;
 import dev.outrigger.text.TypedText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -14,16 +16,16 @@ public final class TextFile {
     private TextFile() {}
 
     /**
-     * Returns the text of a file in UTF-8, or in UTF-16 with a byte order mark. The text has no byte order mark, its
-     * lines are separated by {@code \n}, and the last line has no line break. Spaces and {@code #} stay. Any thread may
-     * call this.
+     * Returns the text of a file in UTF-8. The text has no byte order mark, its lines are separated by {@code \n}, and
+     * the last line has no line break. Spaces and {@code #} stay. Any thread may call this.
      *
-     * @throws UnusableFileException if the file is missing, unreadable or in another encoding; the message contains nothing of the text
+     * @throws UnusableFileException if the file is missing, unreadable, larger than 1 MiB or in another encoding; the
+     *     message contains nothing of the text
      */
     public static String read(Path file) {
         List<String> lines;
         try {
-            lines = TypedText.lines(TypedText.decode(Files.readAllBytes(file)));
+            lines = TypedText.lines(new String(BoundedInput.read(file, BoundedInput.MAX_BYTES), UTF_8));
         } catch (IOException e) {
             throw new UnusableFileException(FileFailures.explain("Cannot read " + file, e), e);
         }
@@ -34,5 +36,15 @@ public final class TextFile {
             }
         }
         return String.join("\n", lines);
+    }
+
+    /**
+     * Returns the bytes of a file, for a parser of the host. Any thread may call this.
+     *
+     * @param maxBytes the size of the largest file, in whole MiB
+     * @throws IOException if the file cannot be read, or is larger
+     */
+    public static byte[] readBytes(Path file, int maxBytes) throws IOException {
+        return BoundedInput.read(file, maxBytes);
     }
 }

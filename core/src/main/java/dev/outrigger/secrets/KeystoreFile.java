@@ -1,11 +1,12 @@
 package dev.outrigger.secrets;
 
+import dev.outrigger.file.internal.BoundedInput;
 import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.file.internal.FileFailures;
 import dev.outrigger.file.internal.LockFile;
 import dev.outrigger.secrets.SecretStoreException.Reason;
 import dev.outrigger.text.IoCause;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,18 +48,11 @@ final class KeystoreFile {
      * @throws SecretStoreException with {@link Reason#UNREADABLE}
      */
     byte[] read() {
-        try (InputStream in = Files.newInputStream(path)) {
-            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-            if (bytes.length > MAX_BYTES) {
-                throw new SecretStoreException(
-                        Reason.UNREADABLE,
-                        path,
-                        "is larger than " + MAX_BYTES + " bytes. Check that it is the right file.");
-            }
-            return bytes;
+        try {
+            return BoundedInput.read(path, MAX_BYTES);
         } catch (IOException e) {
             throw new SecretStoreException(
-                    Reason.UNREADABLE, IoCause.of(e).explain("Cannot read the keystore " + path), e);
+                    Reason.UNREADABLE, FileFailures.explain("Cannot read the keystore " + path, e), e);
         }
     }
 

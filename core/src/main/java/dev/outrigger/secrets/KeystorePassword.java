@@ -1,12 +1,14 @@
 package dev.outrigger.secrets;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.outrigger.file.internal.BoundedInput;
+import dev.outrigger.file.internal.FileFailures;
 import dev.outrigger.secrets.SecretStoreException.Reason;
-import dev.outrigger.text.IoCause;
 import dev.outrigger.text.TypedText;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
@@ -21,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeystorePassword {
 
-    private static final int MAX_FILE_BYTES = 4096;
+    static final int MAX_FILE_BYTES = 4096;
+
     private static final String GIVEN = "given";
 
     private final String origin;
@@ -51,7 +54,7 @@ public final class KeystorePassword {
     }
 
     /**
-     * Returns a source that reads a file in UTF-8, or in UTF-16 with a byte order mark. The mark and one line break at the end are
+     * Returns a source that reads a file in UTF-8. A byte order mark and one line break at the end are
      * ignored; a keystore that was created with the mark in its password opens too. The file is read each time the password is
      * needed, and the password does not stay in memory.
      */
@@ -116,30 +119,25 @@ public final class KeystorePassword {
 
     private static char[] readFile(Path file) {
         byte[] bytes = new byte[0];
-        try (InputStream in = Files.newInputStream(file)) {
-            bytes = in.readNBytes(MAX_FILE_BYTES + 1);
-            if (bytes.length > MAX_FILE_BYTES) {
-                throw unusable(
-                        "file " + file,
-                        "is larger than " + MAX_FILE_BYTES + " bytes. Check that it is the right file.");
-            }
+        try {
+            bytes = BoundedInput.read(file, MAX_FILE_BYTES);
             return decode(file, bytes);
         } catch (IOException e) {
             throw new SecretStoreException(
-                    Reason.WRONG_PASSWORD, IoCause.of(e).explain("Cannot read the keystore password from " + file), e);
+                    Reason.WRONG_PASSWORD, FileFailures.explain("Cannot read the keystore password from " + file, e), e);
         } finally {
             Arrays.fill(bytes, (byte) 0);
         }
     }
 
+    /** Makes no string, which could not be erased. Zero bytes and U+FFFD are characters of the password. */
     private static char[] decode(Path file, byte[] bytes) {
-        CharBuffer decoded = TypedText.decode(bytes);
-        if (!TypedText.isDecoded(decoded)) { // Zero bytes are characters of the password.
-            String fault = TypedText.fault(decoded).orElseThrow();
+        CharBuffer decoded = CharBuffer.allocate(bytes.length);
+        if (UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, true).isError()) {
             Arrays.fill(decoded.array(), '\0');
-            throw unusable("file " + file, "has " + fault);
+            throw unusable("file " + file, "has " + TypedText.OTHER_ENCODING);
         }
-        int length = decoded.remaining();
+        int length = decoded.flip().remaining();
         if (length > 0 && decoded.get(length - 1) == '\n') {
             length--;
         }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>In a map or a file, {@code drain-seconds}, {@code Drain_Seconds}, {@code drainSeconds}, {@code outrigger.drain.seconds} and
  * {@code OUTRIGGER_DRAIN_SECONDS} are the same name. A variable has only the last spelling. An unknown name causes an
- * {@link IllegalArgumentException} that names the setting that was probably meant, or else the related ones.
+ * {@link IllegalArgumentException} that names the setting that was probably meant.
  *
  * <p>Spaces and a pair of quotes around a value are ignored.
  *
@@ -96,10 +96,10 @@ public final class Settings {
     }
 
     /**
-     * Reads settings from a properties file with lines such as {@code port=8080}, in UTF-8, or in UTF-16 with a byte order mark. A path such as
+     * Reads settings from a properties file with lines such as {@code port=8080}, in UTF-8. A path such as
      * {@code C:\node\tokens.txt} keeps its backslashes. Of two lines with the same name the last one counts, and a warning is logged.
      *
-     * @throws UnusableFileException if the file is missing, unreadable or malformed
+     * @throws UnusableFileException if the file is missing, unreadable, larger than 1 MiB or malformed
      */
     public static Settings fromFile(Path file) {
         return fromFile(file, List.of());

@@ -1,13 +1,15 @@
 package dev.outrigger.settings;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.outrigger.file.UnusableFileException;
+import dev.outrigger.file.internal.BoundedInput;
 import dev.outrigger.file.internal.FileFailures;
 import dev.outrigger.log.Log;
 import dev.outrigger.settings.Settings.Value;
 import dev.outrigger.text.TypedText;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -58,6 +60,7 @@ final class SettingsFile {
             String source = String.join("\n", lines.subList(number - 1, next));
             Properties parsed = parse(place, source);
             for (String name : parsed.stringPropertyNames()) {
+                requireUtf8(place, name);
                 Value value = new Value(place, name, parsed.getProperty(name));
                 String key = known.keyOf(name).orElse(name);
                 Entry before = entries.put(key, new Entry(number, source, key, value));
@@ -76,7 +79,7 @@ final class SettingsFile {
 
     private static List<String> lines(Path file) {
         try {
-            return TypedText.lines(TypedText.decode(Files.readAllBytes(file)));
+            return TypedText.lines(new String(BoundedInput.read(file, BoundedInput.MAX_BYTES), UTF_8));
         } catch (IOException e) {
             throw new UnusableFileException(FileFailures.explain("Cannot read the settings file " + file, e), e);
         }
@@ -128,9 +131,13 @@ final class SettingsFile {
                     + "A comment in a continued line would hide the lines after it. Move the comment above"
                     + " the setting.");
         }
-        TypedText.fault(name + text).ifPresent(fault -> {
+        requireUtf8(place, text);
+        return new Value(place, name, text);
+    }
+
+    private static void requireUtf8(String place, String part) {
+        TypedText.fault(part).ifPresent(fault -> {
             throw new UnusableFileException(place + "The line has " + fault);
         });
-        return new Value(place, name, text);
     }
 }

@@ -21,9 +21,9 @@ class TextFileTest {
     @ParameterizedTest
     @EnumSource
     void theTextIsTheSameHoweverItWasSaved(SavedAs form) throws IOException {
-        Path file = form.write(directory.resolve("text"), "# grün \ufffd \n\n🌱\n");
+        Path file = form.write(directory.resolve("text"), "# grün \n\n🌱\n");
 
-        assertThat(TextFile.read(file)).isEqualTo("# grün \ufffd \n\n🌱");
+        assertThat(TextFile.read(file)).isEqualTo("# grün \n\n🌱");
     }
 
     @Test
@@ -32,8 +32,19 @@ class TextFileTest {
 
         assertThatThrownBy(() -> TextFile.read(file))
                 .isInstanceOf(UnusableFileException.class)
-                .hasMessage(file + ", line 2: The line has bytes of another encoding."
-                        + " Save the file as UTF-8, or as UTF-16 with a byte order mark.");
+                .hasMessage(file + ", line 2: The line has bytes of another encoding, such as UTF-16 or Latin-1."
+                        + " Save the file as UTF-8.");
+    }
+
+    @Test
+    void aFileMayFillItsLimitButNotExceedIt() throws IOException {
+        Path file = Files.writeString(directory.resolve("text"), "x".repeat(1 << 20));
+        assertThat(TextFile.read(file)).hasSize(1 << 20);
+
+        Files.writeString(file, "x".repeat((1 << 20) + 1));
+        assertThatThrownBy(() -> TextFile.read(file))
+                .isInstanceOf(UnusableFileException.class)
+                .hasMessage("Cannot read " + file + ": it is larger than 1 MiB. Check that it is the right file.");
     }
 
     @Test

@@ -62,7 +62,7 @@ class KeystorePasswordTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\ufeffsecret", "\ufeff", "s\0e\0", "two\r\nlines\n"})
+    @ValueSource(strings = {"\ufeffsecret", "\ufeff", "s\0e\0", "s\ufffd", "two\r\nlines\n"})
     void aKeystoreThatWasCreatedWithAllCharactersOfTheFileOpens(String password) throws IOException {
         open(KeystorePassword.of(password.toCharArray()));
 

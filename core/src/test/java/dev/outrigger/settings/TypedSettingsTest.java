@@ -1,7 +1,6 @@
 package dev.outrigger.settings;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import dev.outrigger.testing.LogCapture;
 import dev.outrigger.text.SavedAs;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,11 +65,24 @@ class TypedSettingsTest {
         assertThatThrownBy(() -> Settings.fromFile(file()))
                 .isInstanceOf(UnusableFileException.class)
                 .hasMessageStartingWith(file() + ", line 2: The line has bytes of another encoding");
+    }
 
-        Files.writeString(file(), "port=1\n", UTF_16LE);
+    @ParameterizedTest
+    @CsvSource({"UTF-16, 1", "x-UTF-16LE-BOM, 1", "UTF-16BE, 1", "UTF-16LE, 2"})
+    void aFileInUtf16IsRefusedWithHowToSaveIt(Charset charset, int line) throws IOException {
+        Files.writeString(file(), "# ours\r\nport=1\r\ntoken-file=C:\\tokens\r\n", charset);
+
         assertThatThrownBy(() -> Settings.fromFile(file()))
-                .hasMessageStartingWith(
-                        file() + ", line 1: The line has zero bytes, as in UTF-16 without a byte order mark");
+                .hasMessage(file() + ", line " + line
+                        + ": The line has bytes of another encoding, such as UTF-16 or Latin-1. Save the file as UTF-8.");
+        assertThat(log.lines()).isEmpty();
+    }
+
+    @Test
+    void aHugeFileIsRefused() {
+        assertThatThrownBy(() -> read("#".repeat((1 << 20) + 1)))
+                .isInstanceOf(UnusableFileException.class)
+                .hasMessageContainingAll(file().toString(), "larger than 1 MiB");
     }
 
     @Test
@@ -111,7 +124,6 @@ class TypedSettingsTest {
                 "token-file=/run/o'brien/it's",
                 "token-file=/run/tokens\r\n\\\r\n",
                 "\\\n\ntoken-file=/run/tokens",
-                "token-file=/run/\ufffd",
                 "token-file : /run/tokens\\",
                 "\\\n\ttoken-\\\n file /run/tokens"
             })

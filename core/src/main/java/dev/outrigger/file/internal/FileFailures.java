@@ -30,6 +30,9 @@ public final class FileFailures {
 
     /** Returns a message with cause and remedy for the operator. It quotes the exception if the cause is unknown, so never send it to a client. */
     public static String explain(String whatFailed, IOException failure) {
+        if (failure instanceof BoundedInput.TooLargeException) {
+            return whatFailed + ": " + failure.getMessage() + ". Check that it is the right file.";
+        }
         IoCause cause = IoCause.of(failure);
         return cause.explain(whatFailed) + (cause == IoCause.UNKNOWN ? " [" + failure + "]" : "");
     }

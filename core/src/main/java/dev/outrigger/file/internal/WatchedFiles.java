@@ -4,7 +4,6 @@ import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.file.WatchedResource;
 import dev.outrigger.log.Log;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -25,7 +24,6 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class WatchedFiles<T> implements WatchedResource {
 
     private static final Log LOG = Log.of("outrigger.files");
-    public static final int MAX_BYTES = 1024 * 1024;
     private static final int MAX_READS = 3;
 
     private final String name;
@@ -169,20 +167,15 @@ public final class WatchedFiles<T> implements WatchedResource {
     private static List<byte[]> readAll(String what, List<Path> files) {
         List<byte[]> contents = new ArrayList<>();
         for (Path file : files) {
-            contents.add(read(what, file, MAX_BYTES));
+            contents.add(read(what, file, BoundedInput.MAX_BYTES));
         }
         return contents;
     }
 
     /** Reads a file. Throws a {@link NamedFileException}, whose cause is the error of the system if there is one. */
     public static byte[] read(String what, Path file, int maxBytes) {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] content = in.readNBytes(maxBytes + 1);
-            if (content.length > maxBytes) {
-                throw new NamedFileException("Cannot read the " + what + " from " + file + ": the file is larger than "
-                        + (maxBytes >> 20) + " MiB. Check that it is the right file.");
-            }
-            return content;
+        try {
+            return BoundedInput.read(file, maxBytes);
         } catch (IOException e) {
             throw unreadable(what, file, e);
         }

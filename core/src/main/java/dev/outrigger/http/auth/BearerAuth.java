@@ -1,6 +1,7 @@
 package dev.outrigger.http.auth;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.file.AccessFile;
@@ -10,7 +11,6 @@ import dev.outrigger.http.Authenticator;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Principal;
 import dev.outrigger.http.Request;
-import dev.outrigger.text.TypedText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * or a single token. A single token may write, and is named after the file or variable. A space and {@code #} after the
- * three words begin a comment. A file is in UTF-8, or in UTF-16 with a byte order mark. The sidecar reads files again
+ * three words begin a comment. A file is in UTF-8. The sidecar reads files again
  * every 5 s, and a change counts once two reads in a row agree. A token that has left its file then stops working, also if the
  * file is empty or missing. The good lines of a file count, and the check {@code outrigger-access-files} reports the others. If a
  * file exists but cannot be read, its tokens stay valid.
@@ -85,7 +85,7 @@ public final class BearerAuth implements Authenticator {
                 "tokens",
                 "tokens",
                 List.of(),
-                (bytes, skipped) -> BearerToken.parse(defaultName, TypedText.decode(bytes), skipped));
+                (bytes, skipped) -> BearerToken.parse(defaultName, new String(bytes, UTF_8), skipped));
         AccessFile<List<BearerToken>> content = AccessFile.read(format, file, nanoTime);
         return new BearerAuth(List.of(content::current), List.of(content));
     }

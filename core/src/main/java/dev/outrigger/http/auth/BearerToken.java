@@ -59,7 +59,7 @@ record BearerToken(Principal principal, byte[] digest) {
      * @param skipped takes the fault of each malformed line, if there are good ones too
      * @throws UnusableFileException if there is no token
      */
-    static List<BearerToken> parse(String defaultName, CharSequence text, Consumer<String> skipped) {
+    static List<BearerToken> parse(String defaultName, String text, Consumer<String> skipped) {
         List<String> lines = TypedText.lines(text).stream().map(String::strip).toList();
         // Bad lines count too, so that a stray word beside them does not become a token that may write.
         long entries = lines.stream().filter(BearerToken::isEntry).count();

@@ -16,7 +16,6 @@ import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.ops.AuditLog;
 import dev.outrigger.ops.OptionalRoute;
-import dev.outrigger.text.TypedText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -129,8 +128,8 @@ public final class MaintenanceRoutes {
                             + MAX_REASON_LENGTH + " characters)")
                     .asException();
         }
-        if (reason.chars().anyMatch(Character::isISOControl) || !TypedText.isDecoded(reason)) {
-            throw Problem.badRequest("reason: has a control character or a malformed one (expected: one line of text)")
+        if (reason.chars().anyMatch(Character::isISOControl)) {
+            throw Problem.badRequest("reason: has a control character (expected: one line of text)")
                     .asException();
         }
         return reason;

@@ -1,8 +1,10 @@
 package dev.outrigger.agent;
 
+import dev.outrigger.file.TextFile;
 import dev.outrigger.netty.Tls;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -136,6 +138,9 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
     /** A key store or a trust store. What the file does not say comes from the properties of the JVM. */
     private static final class Store {
 
+        /** The limit with which the sidecar reads the store again. */
+        private static final int MAX_STORE_BYTES = 1 << 20;
+
         private final YamlMapping keys;
         private final Path file;
         private final String password;
@@ -158,7 +163,7 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
             Path file = keys.at("filename", () -> Path.of(filename));
             String password =
                     variables.text(keys, "password").orElseGet(() -> System.getProperty(property + "Password", ""));
-            try (InputStream in = Files.newInputStream(file)) {
+            try (InputStream in = new ByteArrayInputStream(TextFile.readBytes(file, MAX_STORE_BYTES))) {
                 KeyStore content = KeyStore.getInstance("PKCS12"); // It reads JKS too.
                 content.load(in, password.isEmpty() ? null : password.toCharArray());
                 return new Store(keys, file, password, content);
@@ -184,7 +189,7 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
             }
             return e.getCause() instanceof UnrecoverableKeyException
                     ? "the password is wrong, or the file is damaged. Check its password."
-                    : "it cannot be read as PKCS12 or JKS. Check its filename, and that the file is complete.";
+                    : "it cannot be read as PKCS12 or JKS of at most 1 MiB. Check its filename, and that the file is complete.";
         }
 
         List<String> aliases(Class<? extends KeyStore.Entry> kind) {

@@ -1,15 +1,13 @@
 package dev.outrigger.agent;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.outrigger.settings.Settings;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Paths;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,7 +20,7 @@ import java.util.jar.Manifest;
  * Tells a server from the command-line tools that inherit its options, by the setting {@code main-class}. Runs on Java 8.
  *
  * <p>It looks this setting up without {@link AgentSettings}, since a tool must work whatever is wrong with the other settings, and also if it
- * has an older JVM. A file that cannot be read counts as empty here.
+ * has an older JVM. A file that the library cannot read counts as empty here.
  */
 final class MainClassFilter {
 
@@ -30,10 +28,14 @@ final class MainClassFilter {
 
     private final Arguments arguments;
     private final Map<String, String> environment;
+    private final Map<String, String> file = new HashMap<>();
 
     MainClassFilter(Arguments arguments, Map<String, String> environment) {
         this.arguments = arguments;
         this.environment = environment;
+        if (!isSetByUser()) {
+            find("config").ifPresent(this::readFile);
+        }
     }
 
     /** Returns the main class of a JVM with these system properties. It is empty if a native program has started the JVM. */
@@ -95,11 +97,10 @@ final class MainClassFilter {
     }
 
     boolean accepts(String mainClass) {
-        Map<String, String> file = file();
         Map<String, String> preset =
-                find("preset", file).flatMap(Presets::settings).orElse(Collections.emptyMap());
+                find("preset").flatMap(Presets::settings).orElse(Collections.emptyMap());
         try {
-            List<String> names = parse(find("main-class", file).orElse(preset.getOrDefault("main-class", "*")));
+            List<String> names = parse(find("main-class").orElse(preset.getOrDefault("main-class", "*")));
             return names.contains("*") || names.contains(mainClass);
         } catch (IllegalArgumentException e) {
             return true; // The start reports the value. Otherwise a server would run without probes, and without a
@@ -109,31 +110,25 @@ final class MainClassFilter {
 
     /** Tells whether the setting comes from another source than a preset. */
     boolean isSetByUser() {
-        return find("main-class", file()).isPresent();
+        return find("main-class").isPresent();
     }
 
-    private Map<String, String> file() {
-        Map<String, String> none = Collections.emptyMap();
-        return find("config", none).map(MainClassFilter::read).orElse(none);
-    }
-
-    private Optional<String> find(String name, Map<String, String> file) {
+    private Optional<String> find(String name) {
         String variable = "OUTRIGGER_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
-        String value = arguments.value(name).orElse(environment.get(variable));
-        if (value != null) {
-            return Optional.of(Arguments.unquoted(value));
-        }
-        return Arguments.find(name, file).map(text -> Arguments.unquoted(text.replaceFirst("\\s+#.*", "")));
+        return Optional.ofNullable(arguments.value(name).orElse(environment.getOrDefault(variable, file.get(name))))
+                .map(Arguments::unquoted);
     }
 
-    private static Map<String, String> read(String file) {
+    private void readFile(String path) {
         try {
-            byte[] bytes = Files.readAllBytes(Paths.get(file));
-            boolean utf16 = bytes.length > 0 && (bytes[0] == (byte) 0xFE || bytes[0] == (byte) 0xFF);
-            String text = new String(bytes, utf16 ? UTF_16 : UTF_8).replace("\uFEFF", "");
-            return Presets.parse(text.replace("\\u", "/u")); // A path of Windows may look like a malformed escape.
-        } catch (IOException | InvalidPathException e) {
-            return Collections.emptyMap();
+            List<String> names = new ArrayList<>(AgentSettings.NAMES);
+            names.add("*"); // A mistyped name must not hide the others.
+            Settings settings = Settings.fromFile(Paths.get(path), names);
+            for (String name : Arrays.asList("preset", "main-class")) {
+                settings.read(name, "a name", value -> value).ifPresent(value -> file.put(name, value));
+            }
+        } catch (IllegalArgumentException | UnsupportedClassVersionError e) {
+            // The start reports the file or the old JVM, unless another source tells that this is a tool.
         }
     }
 }

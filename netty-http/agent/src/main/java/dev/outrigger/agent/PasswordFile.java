@@ -64,7 +64,7 @@ final class PasswordFile implements AccessFile.Parser<Account> {
             return new YamlDocument(file.toString(), content);
         } catch (ExporterFileException e) {
             List<String> lines =
-                    YamlDocument.decode(content).replace("\uFEFF", "").lines().toList();
+                    new String(content, UTF_8).replace("\uFEFF", "").lines().toList();
             long before = lines.stream()
                     .takeWhile(line -> !line.startsWith(SERVER + ":"))
                     .count();

@@ -8,7 +8,6 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -40,24 +39,14 @@ final class Presets {
         return text(name).map(Presets::parse);
     }
 
-    /** Reads the text of a properties file. */
-    static Map<String, String> parse(String text) {
-        Map<String, String> values = new LinkedHashMap<>();
-        // Properties has no order, but of two spellings of a name, the later line counts.
-        @SuppressWarnings("serial")
-        Properties parser = new Properties() {
-            @Override
-            public synchronized Object put(Object name, Object value) {
-                values.remove(name.toString());
-                values.put(name.toString(), value.toString());
-                return value;
-            }
-        };
+    private static Map<String, String> parse(String text) {
+        Properties properties = new Properties();
         try {
-            parser.load(new StringReader(text));
+            properties.load(new StringReader(text));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return values;
+        return properties.stringPropertyNames().stream()
+                .collect(Collectors.toMap(name -> name, properties::getProperty));
     }
 }

@@ -1,12 +1,10 @@
 package dev.outrigger.agent;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.file.TextFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,6 +41,9 @@ final class YamlDocument {
     /** More than the 3 million characters that the exporter reads. */
     static final int MAX_BYTES = 16 << 20;
 
+    private static final String OTHER_ENCODING =
+            "The line has bytes of another encoding, such as UTF-16 or Latin-1. Save the file as UTF-8.";
+
     private static final Pattern JSON_START = Pattern.compile("\\uFEFF?\\s*\\{");
     private static final Pattern INDENT = Pattern.compile("(?m)^\\h+");
 
@@ -67,9 +68,10 @@ final class YamlDocument {
      */
     YamlDocument(String name, byte[] content) {
         this.name = name;
-        String decoded = decode(content);
+        String decoded = new String(content, UTF_8);
         // JSON may be indented with tabs, which YAML forbids.
         text = JSON_START.matcher(decoded).lookingAt() ? INDENT.matcher(decoded).replaceAll(" ") : decoded;
+        checkEncoding();
         Node node = compose(text);
         blank = node == null || YamlNodes.isNull(node);
         if (node == null || blank) {
@@ -84,9 +86,16 @@ final class YamlDocument {
         }
     }
 
-    static String decode(byte[] content) {
-        boolean utf16 = content.length > 0 && (content[0] == (byte) 0xFE || content[0] == (byte) 0xFF);
-        return new String(content, utf16 ? UTF_16 : UTF_8);
+    /** Only warns of a stray byte, since jmx_exporter starts with such a file. */
+    private void checkEncoding() {
+        List<String> lines = text.lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            if (lines.get(i).contains("\0")) {
+                throw fault(i + 1, OTHER_ENCODING);
+            } else if (lines.get(i).split("(^|\\s)#", 2)[0].contains("\uFFFD")) {
+                warn(i + 1, OTHER_ENCODING);
+            }
+        }
     }
 
     /**
@@ -96,12 +105,8 @@ final class YamlDocument {
      */
     static byte[] contentOf(Path file) {
         String cause;
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] content = in.readNBytes(MAX_BYTES);
-            if (content.length < MAX_BYTES) {
-                return content;
-            }
-            cause = "The file is too large for a file of jmx_exporter. Check the path.";
+        try {
+            return TextFile.readBytes(file, MAX_BYTES);
         } catch (NoSuchFileException e) {
             cause = "The file does not exist. Check the path"
                     + (file.isAbsolute() ? "." : ", which is relative to " + System.getProperty("user.dir") + ".");

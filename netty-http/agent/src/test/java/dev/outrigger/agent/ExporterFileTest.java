@@ -132,6 +132,18 @@ class ExporterFileTest {
     }
 
     @Test
+    void anotherEncodingIsReportedWithItsLine() {
+        String yaml = "rules: [] # für\nincludeObjectNames: ['grün:*']\n";
+
+        assertThat(new YamlDocument("a.yml", yaml.getBytes(ISO_8859_1)).warningsOfReadKeys())
+                .singleElement()
+                .asString()
+                .startsWith("a.yml:2: The line has bytes of another encoding");
+        assertThatThrownBy(() -> new YamlDocument("a.yml", yaml.getBytes(UTF_16)))
+                .hasMessageContainingAll("a.yml:1", "Save the file as UTF-8.");
+    }
+
+    @Test
     void encodingsLineEndsAndTabsInJsonMakeNoDifference() throws Exception {
         String yaml = "# Größe\r\nincludeObjectNames: ['t:*']\r\n";
         String json = "{\n\t\"includeObjectNames\":\t[\n\t\t\"t:*\"\n\t]\n}\n";
@@ -139,7 +151,6 @@ class ExporterFileTest {
         for (byte[] content : List.of(
                 ("\uFEFF" + yaml).getBytes(UTF_8),
                 yaml.getBytes(ISO_8859_1),
-                yaml.getBytes(UTF_16),
                 json.getBytes(UTF_8))) {
             assertThat(RuleSeries.of(rules(new YamlDocument("a.yml", content))))
                     .containsExactly("unknown t_A_Count 5.0");

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.settings.Settings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -55,11 +54,17 @@ class MainClassFilterTest {
                 .containsExactly("kafka.Kafka");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void itReadsAFileAsTheLibraryDoes(String encoding) throws IOException {
+    @Test
+    void aMistypedNameInTheFileDoesNotHideThePreset() throws IOException {
+        Path file = Files.writeString(directory.resolve("a"), "prot=1\nport=none\npreset=kafka\n");
+
+        assertThat(accepted("config=" + file, Map.of())).containsExactly("kafka.Kafka");
+    }
+
+    @Test
+    void itReadsAFileAsTheLibraryDoes() throws IOException {
         String text = "\uFEFFmain-class = \"a.Wrapper\"  # ours\r\ntoken-file=C:\\users\\tokens\r\npreset=kafka\r\n";
-        Path file = Files.writeString(directory.resolve("a"), text, Charset.forName(encoding));
+        Path file = Files.writeString(directory.resolve("a"), text);
 
         assertThat(accepted("config=" + file, Map.of())).containsExactly("a.Wrapper");
         assertThat(Settings.fromFile(file, AgentSettings.NAMES).read("main-class", "", value -> value))

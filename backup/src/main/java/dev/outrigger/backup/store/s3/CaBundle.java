@@ -1,14 +1,13 @@
 package dev.outrigger.backup.store.s3;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.store.Diagnosis;
+import dev.outrigger.file.internal.BoundedInput;
 import dev.outrigger.text.IoCause;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -34,14 +33,15 @@ import software.amazon.awssdk.http.TlsTrustManagersProvider;
 record CaBundle(String setting, Path file) {
 
     /** Many times the size of all public authorities. */
-    private static final int MAX_BYTES = 16 << 20;
+    static final int MAX_BYTES = 16 << 20;
 
     /** Also matches a block without its end, so that a truncated file is noticed. */
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*(-----END CERTIFICATE-----)?");
 
     private static final String FORMAT =
-            "It must hold certificates in PEM format, each between the lines BEGIN CERTIFICATE and END CERTIFICATE.";
+            "It must hold certificates in PEM format, each between the lines BEGIN CERTIFICATE and END CERTIFICATE."
+                    + " Save it as UTF-8.";
 
     /** Returns what the client trusts; empty if no file is named, and the JVM alone decides. */
     static Optional<TlsTrustManagersProvider> load(S3Settings settings, S3Environment environment, AwsProfile profile)
@@ -66,7 +66,7 @@ record CaBundle(String setting, Path file) {
             CertificateFactory factory = CertificateFactory.getInstance("X.509");
             while (blocks.find()) {
                 found.add(factory.generateCertificate(
-                        new ByteArrayInputStream(blocks.group().getBytes(ISO_8859_1))));
+                        new ByteArrayInputStream(blocks.group().getBytes(UTF_8))));
             }
         } catch (CertificateException e) {
             throw new MalformedAwsSettingsException(
@@ -83,8 +83,11 @@ record CaBundle(String setting, Path file) {
     }
 
     private String read() throws MalformedAwsSettingsException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(MAX_BYTES), ISO_8859_1);
+        try {
+            return new String(BoundedInput.read(file, MAX_BYTES), UTF_8);
+        } catch (BoundedInput.TooLargeException e) {
+            throw new MalformedAwsSettingsException(
+                    new Diagnosis("Cannot read the file in " + setting + ": " + e.getMessage() + ".", FORMAT), e);
         } catch (IOException e) {
             throw new MalformedAwsSettingsException(
                     Diagnosis.of("Cannot read the file in " + setting, IoCause.of(e)), e);

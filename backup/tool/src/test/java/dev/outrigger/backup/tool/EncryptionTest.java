@@ -2,8 +2,6 @@ package dev.outrigger.backup.tool;
 
 import static dev.outrigger.testing.AgeKey.FIRST;
 import static dev.outrigger.testing.AgeKey.SECOND;
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -122,8 +120,6 @@ class EncryptionTest extends ToolTestBase {
         String windows = "\uFEFF" + FIRST.fileText().replace("\n", "\r\n");
         for (byte[] file : List.of(
                 windows.getBytes(UTF_8),
-                windows.getBytes(UTF_16LE),
-                windows.getBytes(UTF_16BE),
                 ("# Jürgen's\n\n" + SECOND.fileText() + "  " + FIRST.identity() + " ").getBytes(UTF_8))) {
             Files.write(home.resolve("first"), file);
 

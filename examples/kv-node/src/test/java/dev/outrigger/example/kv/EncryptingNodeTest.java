@@ -2,7 +2,6 @@ package dev.outrigger.example.kv;
 
 import static dev.outrigger.testing.AgeKey.FIRST;
 import static dev.outrigger.testing.AgeKey.SECOND;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -52,7 +51,7 @@ class EncryptingNodeTest {
             assertRefusesToRestore(node);
 
             String both = SECOND.fileText() + FIRST.fileText();
-            Files.writeString(identity, "\uFEFF" + both.replace("\n", "\r\n"), UTF_16LE);
+            Files.writeString(identity, "\uFEFF" + both.replace("\n", "\r\n"));
             String job = NodeJobs.json(restore(node)).string("job_id");
             assertThat(NodeJobs.awaitEnd(node, job).state()).isEqualTo("completed");
             assertThat(ask(node, "EXISTS greeting")).isEqualTo(":1");
@@ -96,9 +95,9 @@ class EncryptingNodeTest {
             assertThat(node.post("/api/v1/backup", request("")).statusCode()).isEqualTo(200);
 
             assertThat(restore(node).body())
-                    .contains(identity + " (backup-identity-file): it has more than 1 MiB", FIRST.recipient());
+                    .contains(identity + " (backup-identity-file): it is larger than 1 MiB", FIRST.recipient());
             await().untilAsserted(() -> assertThat(node.get("/api/v1/status").body())
-                    .contains(identity + " (backup-identity-file): it has more than 1 MiB"));
+                    .contains(identity + " (backup-identity-file): it is larger than 1 MiB"));
         }
     }
 

@@ -14,7 +14,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -71,11 +70,12 @@ public record PeerOptions(Optional<Path> tokenFile, Optional<Path> authorities) 
         return SecretValue.of(TextFile.read(file).strip());
     }
 
+    /** The JDK reads DER too, but a byte order mark would hide the first block of PEM from it. */
     private static byte[] readAuthorities(Path file) throws IOException {
         try {
             return TextFile.read(file).getBytes(UTF_8);
         } catch (UnusableFileException e) {
-            return Files.readAllBytes(file); // The JDK also reads DER, and skips any bytes between the blocks of PEM.
+            return TextFile.readBytes(file, 1 << 20);
         }
     }
 

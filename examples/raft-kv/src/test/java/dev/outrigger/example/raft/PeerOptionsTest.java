@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.example.kv.CommandLine;
 import dev.outrigger.example.kv.SidecarAccess;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -13,19 +12,17 @@ import java.util.Base64;
 import java.util.Optional;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class PeerOptionsTest {
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
-    void filesMayHaveAByteOrderMark(Charset charset, @TempDir Path directory) throws Exception {
+    @Test
+    void filesMayHaveAByteOrderMark(@TempDir Path directory) throws Exception {
         String pem = "-----BEGIN CERTIFICATE-----\r\n" + Base64.getMimeEncoder().encodeToString(anAuthorityOfTheJvm())
                 + "\r\n-----END CERTIFICATE-----\r\n";
-        Path token = Files.writeString(directory.resolve("token"), "\ufeffexample-token\r\n", charset);
-        Path authorities = Files.writeString(directory.resolve("ca.crt"), "\ufeff" + pem, charset);
+        Path token = Files.writeString(directory.resolve("token"), "\ufeffexample-token\r\n");
+        Path authorities = Files.writeString(directory.resolve("ca.crt"), "\ufeff" + pem);
 
         PeerCredentials credentials = new PeerOptions(Optional.of(token), Optional.of(authorities))
                 .toCredentials(SidecarAccess.parse(CommandLine.parse()));

@@ -1,6 +1,6 @@
 package dev.outrigger.netty.internal.tls;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.file.internal.WatchedFiles.NamedFileException;
 import dev.outrigger.log.Log;
@@ -129,9 +129,7 @@ public final class Pem {
     }
 
     private static List<String> lines(byte[] pem) {
-        // A byte order mark may belong only to the first of several files that were joined.
-        String bytes = new String(pem, ISO_8859_1);
-        return TypedText.lines(bytes.contains(BEGIN) ? bytes : TypedText.decode(pem));
+        return TypedText.lines(new String(pem, UTF_8));
     }
 
     /** Returns the blocks with these labels, and throws if there is none. A damaged block is then the error, and otherwise skipped. */
@@ -159,7 +157,7 @@ public final class Pem {
                 }
             }
             if (line.contains("B\0E\0G\0I\0N")) {
-                faults.add(place + "The line has " + TypedText.fault(line).orElseThrow());
+                faults.add(place + "The line has " + TypedText.OTHER_ENCODING);
             }
             offset += line.length() + 1;
         }

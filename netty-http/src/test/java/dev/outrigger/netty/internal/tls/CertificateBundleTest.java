@@ -135,7 +135,7 @@ final class CertificateBundleTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "ISO-8859-1, false"})
+    @CsvSource({"UTF-8, true", "ISO-8859-1, false"})
     void filesMeanTheSameHoweverTheyWereSaved(Charset charset, boolean marked) throws Exception {
         for (String lineEnd : List.of("\n", "\r\n", "\r")) {
             String start = marked ? "\ufeff" : "# für\n";
@@ -173,7 +173,7 @@ final class CertificateBundleTest {
                 .satisfiesExactly(
                         first -> assertThat(first).contains(bundle() + ", line " + line + ": The PEM block is damaged"),
                         second -> assertThat(second)
-                                .contains("line " + (line + 2) + ": The line has zero bytes, as in UTF-16"));
+                                .contains("line " + (line + 2) + ": The line has bytes of another encoding"));
     }
 
     @Test
@@ -187,6 +187,9 @@ final class CertificateBundleTest {
 
         Files.writeString(bundle(), joined("server").replace("\n", "\\n"));
         assertRefused(bundle() + ", line 1: The PEM block is damaged");
+
+        Files.writeString(bundle(), "\ufeff" + joined("server"), UTF_16LE);
+        assertRefused(bundle() + ", line 1: The line has bytes of another encoding");
 
         Files.writeString(bundle(), joined("server").replaceFirst("\n.*\n", "\n"));
         assertRefused(bundle() + ", line 1: The certificate is damaged");

@@ -1,5 +1,8 @@
 package dev.outrigger.backup.internal.format.encryption;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.outrigger.file.internal.BoundedInput;
 import dev.outrigger.text.IoCause;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -18,7 +21,6 @@ import java.util.regex.Pattern;
  */
 public final class KeyFile {
 
-    static final int MAX_BYTES = 1 << 20;
     private static final Pattern PRIVATE_KEY =
             Pattern.compile("(?i)AGE-SECRET-KEY-(PQ-)?1|AGE-PLUGIN-[\\w-]+-1\\w{20}|PRIVATE KEY-----");
 
@@ -67,7 +69,7 @@ public final class KeyFile {
         }
 
         public KeyFileText text() {
-            return KeyFileText.decode(subject, bytes);
+            return new KeyFileText(subject, new String(bytes, UTF_8));
         }
     }
 
@@ -99,7 +101,7 @@ public final class KeyFile {
     /** Reads a stream, such as the standard input, and leaves it open. Messages name it by the subject. */
     public static Content read(String subject, InputStream in) throws IOException {
         try {
-            return new Content(subject, subject, readBounded(in));
+            return new Content(subject, subject, BoundedInput.read(in, BoundedInput.MAX_BYTES));
         } catch (IOException e) {
             throw failure(subject, e);
         }
@@ -124,9 +126,7 @@ public final class KeyFile {
             if (!mayBePipe && !kind.isRegularFile()) {
                 throw new PipeException("it is a pipe or device, which the node cannot read again for each use");
             }
-            try (InputStream in = Files.newInputStream(path)) {
-                return new Content(name(), subject(), readBounded(in));
-            }
+            return new Content(name(), subject(), BoundedInput.read(path, BoundedInput.MAX_BYTES));
         } catch (IOException e) {
             throw failure(
                     isSurelyAPath()
@@ -153,14 +153,6 @@ public final class KeyFile {
         return path + " (" + setting + ")";
     }
 
-    private static byte[] readBounded(InputStream in) throws IOException {
-        byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-        if (bytes.length > MAX_BYTES) {
-            throw new NoKeyFileException("it has more than 1 MiB, which is too long for a key");
-        }
-        return bytes;
-    }
-
     /**
      * Tells whether messages may show the path, because it cannot be a key that was given by mistake. A signing key can be any text, even with
      * slashes. But it neither ends like the name of a key file, nor begins with an existing path.
@@ -184,7 +176,7 @@ public final class KeyFile {
         if (cause instanceof PipeException) {
             return new PipeException(failure + ": " + cause.getMessage() + ". Give a regular file.");
         }
-        if (cause instanceof NoKeyFileException) {
+        if (cause instanceof NoKeyFileException || cause instanceof BoundedInput.TooLargeException) {
             return new IOException(failure + ": " + cause.getMessage() + ". Give the file that contains the key.");
         }
         IoCause known = IoCause.of(cause);

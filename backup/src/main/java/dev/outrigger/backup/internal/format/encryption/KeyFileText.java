@@ -29,11 +29,6 @@ public final class KeyFileText {
         this.text = text;
     }
 
-    /** Decodes the bytes of a file. */
-    static KeyFileText decode(String name, byte[] bytes) {
-        return new KeyFileText(name, TypedText.decode(bytes).toString());
-    }
-
     /** A line without its comment, and without the spaces and quotes around it. The first has the number 1. */
     record Line(int number, String text) {
 
