@@ -120,7 +120,8 @@ public final class JsonReader {
         try (JsonParser parser = FACTORY.createParser(text)) {
             return new JsonReader(parser, text, special).readDocument();
         } catch (JsonProcessingException e) {
-            throw error(SyntaxErrors.cause(String.valueOf(e.getOriginalMessage())), e.getLocation());
+            // The message of Jackson quotes the document, which may be secret.
+            throw error("malformed", e.getLocation());
         } catch (IOException e) {
             throw new UncheckedIOException(e); // Cannot happen: the parser reads from memory.
         }

@@ -95,8 +95,8 @@ final class BadInputTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{\"value\":         | Cannot read the body as JSON: the document ends before all quotes and brackets are closed at line 1, column 10. Send one valid JSON object.",
-                "no json             | Cannot read the body as JSON: a word without double quotes at line 1, column 1. Send one valid JSON object.",
+                "{\"value\":         | Cannot read the body as JSON: malformed at line 1, column 10. Send one valid JSON object.",
+                "no json             | Cannot read the body as JSON: malformed at line 1, column 1. Send one valid JSON object.",
                 "\ufeff{}            | value: missing (expected: a text)",
                 "[1]                 | Cannot read the body as JSON: an array in place of an object. Send one valid JSON object.",
                 "{\"value\":1}       | value: a number (expected: a text)",

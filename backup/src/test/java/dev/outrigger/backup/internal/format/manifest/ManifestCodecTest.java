@@ -132,7 +132,7 @@ class ManifestCodecTest {
                         new Malformed(
                                 "\"bytes\":20", "\"bytes\":" + Long.MAX_VALUE, "a number is malformed or too large"),
                         new Malformed("]}]}", "]}]} {}", "something follows the object"),
-                        new Malformed("]}]}", "]}]", "the document ends before"),
+                        new Malformed("]}]}", "]}]", "malformed at line"),
                         new Malformed(SampleDocuments.MANIFEST, "", "JSON: empty"),
                         new Malformed(SampleDocuments.MANIFEST, "[]", "JSON: an array in place of an object")));
     }
