@@ -2,7 +2,7 @@ package dev.outrigger.ops;
 
 import org.jspecify.annotations.Nullable;
 
-/** Thrown at the start if a library on the class path is missing or too old. The message names it, its version and the one needed. */
+/** Thrown at the start if a library on the class path is missing or does not link. The message names the version needed. */
 public final class UnsupportedLibraryException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

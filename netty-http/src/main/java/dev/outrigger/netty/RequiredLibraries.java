@@ -8,29 +8,27 @@ import java.util.function.Supplier;
 /** Turns a library on the class path that is missing or too old into an error that names it. Needs none of them itself. */
 final class RequiredLibraries {
 
+    private static final List<Library> LIBRARIES = List.of(
+            new Library("netty-transport", "io.netty.channel.EventLoopGroup", "4.1.86"),
+            new Library("jackson-core", "com.fasterxml.jackson.core.JsonFactory", "2.13"),
+            new Library("slf4j-api", "org.slf4j.Logger", "1.7.26"));
+
     private RequiredLibraries() {}
 
     /**
      * Starts a sidecar if the libraries can work.
      *
-     * @throws SidecarStartException if one cannot; its message has the version found and the version needed
+     * @throws SidecarStartException if one cannot; its message has the versions needed
      */
     static OpsSidecar check(Supplier<OpsSidecar> start) {
         try {
-            Library.requireAll(libraries());
+            Library.requireAll(LIBRARIES);
             return start.get();
         } catch (UnsupportedLibraryException e) {
             throw new SidecarStartException(String.valueOf(e.getMessage()), e);
         } catch (LinkageError e) {
-            UnsupportedLibraryException named = Library.missing(e, libraries());
+            UnsupportedLibraryException named = Library.unlinked(e, LIBRARIES);
             throw new SidecarStartException(String.valueOf(named.getMessage()), named);
         }
-    }
-
-    private static List<Library> libraries() {
-        return List.of(
-                Library.of("io.netty:netty-transport", "io.netty.channel.EventLoopGroup", "4.1.86"),
-                Library.of("com.fasterxml.jackson.core:jackson-core", "com.fasterxml.jackson.core.JsonFactory", "2.13"),
-                Library.of("org.slf4j:slf4j-api", "org.slf4j.Logger", "1.7.26"));
     }
 }
