@@ -2,15 +2,11 @@ package dev.outrigger.settings;
 
 import dev.outrigger.text.EditDistance;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The names that a source of settings accepts: those of the library, and the host's own. A key is a name as maps and files have it. Immutable. */
 final class SettingNames {
@@ -68,63 +64,12 @@ final class SettingNames {
         return ownKeys.stream().anyMatch(own -> own.matcher(key).matches());
     }
 
-    /** Returns what to do about an unknown name: the name that was probably meant, or else the related ones. */
+    /** Returns what to do about an unknown name. */
     String remedyFor(String name) {
         String key = normalized(name);
-        if (isOfHost(key)) {
-            return "Did you mean " + spelled(key) + "?";
-        }
-        List<String> known =
-                keys.stream().map(other -> filledIn(other, key)).distinct().toList();
-        Optional<String> meant = known.stream()
-                .filter(other -> !other.contains("*") && isTypingError(key, other))
-                .min(Comparator.comparingInt(other -> EditDistance.between(key, other)));
-        if (meant.isPresent()) {
-            return "Did you mean " + spelled(meant.get()) + "?";
-        }
-        List<String> related = related(key, known);
-        return related.isEmpty()
-                ? "Remove it, or look up the right name in the reference of the settings."
-                : "Remove it, or use one of these: "
-                        + related.stream().map(this::spelled).collect(Collectors.joining(", ")) + ".";
-    }
-
-    /** Replaces the {@code *} of a known name with the part that the user has chosen, if the unknown name has one. */
-    private static String filledIn(String known, String key) {
-        int star = known.indexOf('*');
-        if (star < 0 || !key.startsWith(known.substring(0, star))) {
-            return known;
-        }
-        List<String> rest = words(key.substring(star));
-        int chosen = rest.size() - (words(known.substring(star)).size() - 1);
-        String part = String.join("-", rest.subList(0, Math.max(0, chosen)));
-        return part.matches("[a-z0-9][a-z0-9-]*") ? known.replaceFirst("\\*", part) : known;
-    }
-
-    /** Leaves out the first words that both have, since a long common beginning does not make two words alike. */
-    private static boolean isTypingError(String key, String known) {
-        int common = known.lastIndexOf('-', Arrays.mismatch(key.toCharArray(), known.toCharArray()) - 1) + 1;
-        return EditDistance.resembles(key.substring(common), known.substring(common));
-    }
-
-    /** Returns the names that share the most first words with a name, or else those that have one of its words. */
-    private static List<String> related(String key, List<String> known) {
-        List<String> words = words(key);
-        for (int count = words.size(); count > 0; count--) {
-            String start = String.join("-", words.subList(0, count));
-            List<String> family =
-                    known.stream().filter(other -> other.startsWith(start)).toList();
-            if (!start.isEmpty() && !family.isEmpty()) {
-                return family;
-            }
-        }
-        return known.stream()
-                .filter(other -> !Collections.disjoint(words(other), words))
-                .toList();
-    }
-
-    private static List<String> words(String key) {
-        return List.of(key.split("-", -1));
+        return (isOfHost(key) ? Optional.of(key) : EditDistance.nearest(key, keys))
+                .map(meant -> "Did you mean " + spelled(meant) + "?")
+                .orElse("Remove it, or look up the right name in the reference of the settings.");
     }
 
     private static String normalized(String name) {

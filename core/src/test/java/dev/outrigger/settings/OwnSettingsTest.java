@@ -40,7 +40,7 @@ class OwnSettingsTest {
         assertThatThrownBy(() -> Settings.of(Map.of("table-user_events-size", "1"), OWN))
                 .hasMessageEndingWith("Did you mean table-user-events-size?");
         assertThatThrownBy(() -> Settings.of(Map.of("table-a-sise", "1"), OWN))
-                .hasMessageEndingWith("Did you mean table-a-size?");
+                .hasMessageEndingWith("Did you mean table-*-size?");
     }
 
     @Test

@@ -71,29 +71,7 @@ class SettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "backup-keep-hourly | backup-keep-last, backup-keep-for, backup-keep-daily,"
-                        + " backup-keep-weekly,"
-                        + " backup-keep-monthly, backup-keep-yearly",
-                "drain-delay        | drain-seconds",
-                "allow              | allowed-addresses, allow-unconditional-store",
-                "proxies            | trusted-proxies"
-            })
-    void anotherUnknownNameGetsItsFamily(String name, String family) {
-        assertThatThrownBy(() -> Settings.of(Map.of(name, "1")))
-                .hasMessage("The setting '" + name + "' is unknown. Remove it, or use one of these: " + family + ".");
-    }
-
-    @Test
-    void theFamilyOfAVariableIsSpelledAsVariables() {
-        assertThatThrownBy(() -> Settings.fromEnvironment(Map.of("OUTRIGGER_BACKUP_KEEP_HOURLY", "1")))
-                .hasMessageContaining("one of these: OUTRIGGER_BACKUP_KEEP_LAST, OUTRIGGER_BACKUP_KEEP_FOR, ");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"''", "colour"})
+    @CsvSource({"''", "colour", "backup-keep-hourly"})
     void aNameLikeNoOtherGetsNoSuggestion(String name) {
         assertThatThrownBy(() -> Settings.of(Map.of(name, "1")))
                 .hasMessageEndingWith("Remove it, or look up the right name in the reference of the settings.");

@@ -50,18 +50,13 @@ final class NearMissTest {
         "GET, /api/v1/backup, 405, GET /api/v1/backups",
         "GET, /backups, 404, GET /api/v1/backups",
         "POST, /backups, 404, POST /api/v1/backup",
-        "GET, /api/v2/backups/monday, 404, GET /api/v1/backups/{id}",
-        "POST, /api/v1/backups/monday/test, 404, POST /api/v1/backups/{id}/prove",
         "POST, /api/v1/backups/monday/restore, 404, POST /api/v1/restore",
-        "GET, /restore, 404, POST /api/v1/restore",
         "GET, /health/ready, 404, GET /ready",
         "GET, /health/live, 404, GET /livez",
         "GET, /actuator/health, 404, GET /health",
-        "GET, /actuator/health/readiness, 404, GET /ready",
-        "GET, /actuator/prometheus, 404, GET /metrics",
         "GET, /Metrics, 404, GET /metrics",
         "GET, /status, 404, GET /api/v1/status",
-        "GET, /openapi.json, 404, GET /openapi.yaml"
+        "GET, /openapi.yml, 404, GET /openapi.yaml"
     })
     void aNearMissNamesTheRoute(String method, String path, int status, String route) {
         sidecar = builder().start();

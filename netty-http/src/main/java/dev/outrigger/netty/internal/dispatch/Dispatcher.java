@@ -10,7 +10,10 @@ import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
 import dev.outrigger.netty.internal.http1.ProtocolErrors;
 import dev.outrigger.netty.internal.http1.RequestHead;
+import dev.outrigger.text.EditDistance;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +61,7 @@ public record Dispatcher(EndpointTable endpointTable, AccessControl accessContro
 
     private Problem noRoute(RequestHead head) {
         List<Route> visible = endpointTable.routes(accessControl.isKnown(head));
-        Optional<Route> similar = SimilarRoutes.best(head.method(), head.rawPath(), visible);
+        Optional<Route> similar = nearest(head, visible);
         if (similar.isPresent()) {
             return Problem.notFound("No route has this path. " + suggest(similar.get()));
         }
@@ -72,13 +75,28 @@ public record Dispatcher(EndpointTable endpointTable, AccessControl accessContro
     }
 
     private Problem noMethod(RequestHead head, Endpoint endpoint) {
-        Optional<Route> similar =
-                SimilarRoutes.best(head.method(), head.rawPath(), endpointTable.routes(accessControl.isKnown(head)));
-        String remedy = similar.isPresent() && SimilarRoutes.takes(similar.get(), head.method())
-                ? suggest(similar.get())
-                : "Use one that the Allow header lists.";
+        Optional<Route> similar = nearest(head, endpointTable.routes(accessControl.isKnown(head)));
+        String remedy = similar.isPresent() ? suggest(similar.get()) : "Use one that the Allow header lists.";
         return Problem.of(405, "This path does not take this method. " + remedy)
                 .withHeader("Allow", endpoint.routes().allow());
+    }
+
+    /** Finds a route with the method of a request. Compares the last words, because people know them better than the prefix of a path. */
+    private static Optional<Route> nearest(RequestHead head, List<Route> routes) {
+        Map<String, Route> byLastWord = new LinkedHashMap<>();
+        for (Route route : routes) {
+            String word = lastWord(route.path().toString());
+            if (route.method() == head.method() && !word.isEmpty()) {
+                byLastWord.putIfAbsent(word, route);
+            }
+        }
+        Optional<String> word = EditDistance.nearest(lastWord(head.rawPath()), byLastWord.keySet());
+        return word.isPresent() ? Optional.ofNullable(byLastWord.get(word.get())) : Optional.empty();
+    }
+
+    private static String lastWord(String path) {
+        int end = path.endsWith("/") ? path.length() - 1 : path.length();
+        return path.substring(path.lastIndexOf('/', end - 1) + 1, end);
     }
 
     private String suggest(Route route) {

@@ -14,7 +14,6 @@ import dev.outrigger.http.RequestNotes;
 import dev.outrigger.log.Log;
 import dev.outrigger.netty.SidecarStartException;
 import dev.outrigger.netty.internal.dispatch.Endpoint;
-import dev.outrigger.netty.internal.dispatch.SimilarRoutes;
 import dev.outrigger.netty.internal.http1.EncodedResponse;
 import dev.outrigger.netty.internal.http1.FramingHeaders;
 import dev.outrigger.netty.internal.http1.RemotePeer;
@@ -125,7 +124,6 @@ public final class SidecarServer {
                 RequestParser.class,
                 ResponseWriter.class,
                 SendBuffer.class,
-                SimilarRoutes.class,
                 SlowReaderDetector.class,
                 PeriodicTasks.class);
     }
