@@ -1,9 +1,11 @@
 package dev.outrigger.http.internal;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.ProblemException;
+import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 
@@ -16,43 +18,22 @@ public final class PercentDecoding {
     private PercentDecoding() {}
 
     static String pathSegment(String raw) {
-        return raw.indexOf('%') < 0 ? raw : decode(raw, false);
+        return raw.indexOf('%') < 0 ? raw : decode(raw.replace("+", "%2B"));
     }
 
     public static String queryComponent(String raw) {
-        return raw.indexOf('%') < 0 && raw.indexOf('+') < 0 ? raw : decode(raw, true);
+        return raw.indexOf('%') < 0 && raw.indexOf('+') < 0 ? raw : decode(raw);
     }
 
-    private static String decode(String raw, boolean plusIsSpace) {
-        byte[] bytes = new byte[raw.length()];
-        int length = 0;
-        for (int i = 0; i < raw.length(); i++) {
-            char c = raw.charAt(i);
-            if (c == '%') {
-                bytes[length++] = octet(raw, i);
-                i += 2;
-            } else {
-                bytes[length++] = (byte) (c == '+' && plusIsSpace ? ' ' : c);
-            }
-        }
-        return utf8(bytes, length);
-    }
-
-    private static byte octet(String raw, int percent) {
-        int high = percent + 2 < raw.length() ? Character.digit(raw.charAt(percent + 1), 16) : -1;
-        int low = high < 0 ? -1 : Character.digit(raw.charAt(percent + 2), 16);
-        int octet = high << 4 | low;
-        if (low < 0 || octet == 0) {
+    private static String decode(String raw) {
+        // URLDecoder would accept a number with a sign, and replace what is not UTF-8.
+        if (raw.contains("%00") || raw.contains("%+") || raw.contains("%-")) {
             throw malformed();
         }
-        return (byte) octet;
-    }
-
-    private static String utf8(byte[] bytes, int length) {
         try {
-            // This decoder reports malformed input; the String constructor would replace it.
-            return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, 0, length)).toString();
-        } catch (CharacterCodingException e) {
+            byte[] bytes = URLDecoder.decode(raw, ISO_8859_1).getBytes(ISO_8859_1);
+            return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (IllegalArgumentException | CharacterCodingException e) {
             throw malformed();
         }
     }

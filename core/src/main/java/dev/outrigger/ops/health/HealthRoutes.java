@@ -30,6 +30,7 @@ import dev.outrigger.log.Log;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.text.TypedValues;
+import java.net.URLDecoder;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -247,7 +248,8 @@ public final class HealthRoutes {
                 ShardPageQuery.class,
                 StatusText.class,
                 TrustedProxies.class,
-                TypedValues.class));
+                TypedValues.class,
+                URLDecoder.class));
         HealthReport failed = FailureWarmUp.run();
         for (HealthReport report : List.of(failed, failed.withMonitor(MonitorState.DEAD))) {
             ProbeResponses.first(report, healthJson);
