@@ -8,6 +8,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,8 +18,13 @@ import java.util.regex.Pattern;
  */
 public final class CronExpression {
 
+    private static final String FORM =
+            "a time such as 02:00, or the five fields minute, hour, day, month and weekday, such as '0 2 * * 1-5'";
+
     private static final Pattern TIME_OF_DAY = Pattern.compile("(\\d{1,2}):(\\d\\d)(?::00)?");
     private static final Pattern UNRESTRICTED = Pattern.compile("(^|,)[*?](/0*1)?(,|$)");
+    private static final Pattern EVERY = Pattern.compile("[*?](/0*1)?|0/0*1");
+    private static final Pattern STEP_WITHIN_DAY = Pattern.compile("[*?0]/0*(1?\\d|2[0-3])");
     private static final Year LEAP_YEAR = Year.of(2000);
 
     private static final Map<String, String> MACROS = Map.of(
@@ -66,7 +72,7 @@ public final class CronExpression {
                 : MACROS.getOrDefault(plain.toLowerCase(Locale.ROOT), plain);
         List<String> fields = List.of(expanded.split(" ", -1));
         if (fields.size() != CronField.values().length) {
-            throw new InvalidValueException("schedule: '" + plain + "'", CronSyntaxAdvice.advice(fields));
+            throw new InvalidValueException("schedule: '" + plain + "'", FORM);
         }
         CronExpression cron = new CronExpression(fields);
         if (LEAP_YEAR.atDay(1).datesUntil(LEAP_YEAR.plusYears(1).atDay(1)).noneMatch(cron::includes)) {
@@ -85,13 +91,34 @@ public final class CronExpression {
                         .allMatch(date -> includes(date) == other.includes(date));
     }
 
-    /** Returns a field as it is written. */
-    String field(CronField field) {
-        return fields.get(List.of(CronField.values()).indexOf(field));
+    /**
+     * Returns what was probably meant if the minute is a star before a restricted field, as in {@code * 2 * * *}. The star means "every minute",
+     * and not "any". The range {@code 0-59} in its place shows that every minute is intended.
+     */
+    public Optional<String> withoutOpenMinute() {
+        String hour = fields.get(1);
+        if (!isEvery(fields.get(0)) || (isEvery(hour) && isEveryDay())) {
+            return Optional.empty();
+        }
+        return Optional.of("0 " + (isEvery(hour) ? "0" : hour) + " " + String.join(" ", dayFields()));
     }
 
-    boolean needsEitherDay() {
-        return eitherDay;
+    /** Tells whether the time zone matters: the expression names particular hours or days, and does not just repeat throughout each day. */
+    public boolean needsZone() {
+        String hour = fields.get(1);
+        return !isEveryDay() || !(isEvery(hour) || STEP_WITHIN_DAY.matcher(hour).matches());
+    }
+
+    private boolean isEveryDay() {
+        return dayFields().stream().allMatch(CronExpression::isEvery);
+    }
+
+    private List<String> dayFields() {
+        return fields.subList(2, fields.size());
+    }
+
+    private static boolean isEvery(String field) {
+        return EVERY.matcher(field).matches();
     }
 
     /** Returns the times of each day that is included, in order. */

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.job.schedule;
 
-import dev.outrigger.backup.internal.host.calendar.CronMistakes;
+import dev.outrigger.backup.internal.host.calendar.CronExpression;
 import dev.outrigger.backup.internal.host.calendar.DurationText;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.KeptPeriods;
@@ -11,7 +11,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,29 +32,24 @@ final class ScheduleMistakes {
     static List<String> of(BackupPolicy policy, boolean ambiguousUnit, ZoneId machine, Instant now) {
         PlannedTimes times = policy.times();
         List<String> warnings = new ArrayList<>();
-        warnings.addAll(mistakes("backup-at", times.backups(), "backup-every="::concat));
+        warnings.addAll(mistakes("backup-at", times.backups()));
         policy.backupInterval()
                 .filter(interval -> ambiguousUnit && LIKE_MONTHS.contains(interval))
                 .ifPresent(interval -> warnings.add(minutesForMonths(interval.toMinutes())));
-        warnings.addAll(mistakes("backup-verify-at", times.verifications(), inCode("verifyEvery")));
-        warnings.addAll(mistakes("backup-prove-at", times.rehearsals(), inCode("proveEvery")));
+        warnings.addAll(mistakes("backup-verify-at", times.verifications()));
+        warnings.addAll(mistakes("backup-prove-at", times.rehearsals()));
         if (times.chosenZone().isEmpty() && differsFromUtc(machine, now)) {
             zoneWarning(policy, machine).ifPresent(warnings::add);
         }
         return List.copyOf(warnings);
     }
 
-    private static List<String> mistakes(String setting, Optional<String> times, UnaryOperator<String> interval) {
+    private static List<String> mistakes(String setting, Optional<String> times) {
         return times.stream()
-                .flatMap(text -> CronMistakes.in(text, interval).stream()
-                        .map(mistake -> "The schedule '" + text.strip() + "' (" + setting + ") " + mistake))
+                .flatMap(text -> CronExpression.parse(text).withoutOpenMinute().stream()
+                        .map(meant -> "The schedule '" + text.strip() + "' (" + setting
+                                + ") runs 60 times in each hour that it names. You probably mean '" + meant + "'."))
                 .toList();
-    }
-
-    /** Returns advice that names a Java setter, because no setting gives verifications or test restores an interval. */
-    private static UnaryOperator<String> inCode(String setter) {
-        return interval ->
-                "a list of values, or an interval of " + interval + " with " + setter + " in the host's code";
     }
 
     private static String minutesForMonths(long count) {
@@ -77,7 +71,7 @@ final class ScheduleMistakes {
         List<String> inUtc = new ArrayList<>();
         if (Stream.of(times.backups(), times.verifications(), times.rehearsals())
                 .flatMap(Optional::stream)
-                .anyMatch(CronMistakes::needsZone)) {
+                .anyMatch(text -> CronExpression.parse(text).needsZone())) {
             inUtc.add("the times of the schedule");
         }
         if (!policy.keepPeriods().equals(new KeptPeriods(0, 0, 0, 0))) {

@@ -40,14 +40,14 @@ class CalendarScheduleTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        0 0 2 * * ?                     | write '0 2 * * *'
-        0 30 2 ? * MON-FRI *            | write '30 2 * * MON-FRI'
-        0 0 2 ? * 2                     | Monday is 1 here, and 2 in Quartz
+        0 0 2 * * ?                     | the five fields
+        0 30 2 ? * MON-FRI *            | the five fields
+        0 0 2 ? * 2                     | the five fields
         cron(0 2 * * ? *)               | such as '0 2 * * 1-5'
         0 2 * * ? *                     | such as '0 2 * * 1-5'
         0 2 * * * /usr/bin/backup       | such as '0 2 * * 1-5'
         *-*-* 02:00:00                  | a time such as 02:00
-        0 2, 14 * * *                   | no space after
+        0 2, 14 * * *                   | the five fields
         2am                             | a time such as 02:00
         H 2 * * *                       | other dialects
         0 2 L * *                       | day of the month: 'L'
@@ -56,9 +56,9 @@ class CalendarScheduleTest {
         0 22-2 * * *                    | such as 22-23,0-2
         */90 * * * *                    | backup-every
         */0 * * * *                     | a step of 1 to 60
-        @every 6h                       | backup-every
-        CRON_TZ=Europe/Berlin 0 2 * * * | backup-time-zone
-        02:00 Europe/Berlin             | backup-time-zone
+        @every 6h                       | the five fields
+        CRON_TZ=Europe/Berlin 0 2 * * * | the five fields
+        02:00 Europe/Berlin             | the five fields
         0 0 30 2 *                      | never runs
         """)
     void aRefusalShowsTheRightForm(String text, String advice) {

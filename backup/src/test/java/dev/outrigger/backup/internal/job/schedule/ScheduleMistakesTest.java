@@ -25,26 +25,6 @@ class ScheduleMistakesTest {
         * * * * 0      | '0 0 * * 0'
         * * * * 1-5    | '0 0 * * 1-5'
         * * */2 * *    | '0 0 */2 * *'
-        */30 */6 * * * | runs 2 times in each hour that it names. You probably mean '0 */6 * * *'.
-        0 * * * sun    | runs in every hour of each day that it names. You probably mean '0 0 * * sun'.
-        15 * 1 * *     | '15 0 1 * *'
-        0 23 * */1 *   | runs on every day of each month that it names. You probably mean '0 23 1 */1 *'.
-        0 0 * */3 *    | '0 0 1 */3 *'
-        * * * 1 *      | '0 0 1 1 *'
-        30 5 1-7 * 1   | Write '30 5 1 * *' or '30 5 * * 1'.
-        0 9 1,15 * mon | Write '0 9 1,15 * *' or '0 9 * * mon'.
-        0 2 1-31 * 1   | Write '0 2 * * 1'.
-        0 2 1 * 0-6    | Write '0 2 1 * *'.
-        */45 * * * *   | backup-every=45m
-        0 */23 * * *   | backup-every=23h
-        0 2 */7 * *    | runs on the days 1, 8, 15, 22, 29 of a month, not every 7 days. You probably mean '0 2 * * sun'.
-        0 2 */14 * *   | backup-every=14d
-        0 2 */30 * *   | '0 2 1 * *'
-        0 2 * * */2    | backup-every=14d
-        0 2 * * mon/2  | backup-every=14d
-        0 2 31 * *     | '0 2 1 * *'
-        0 2 28-31 * *  | '0 2 1 * *'
-        0 2 ? * 2-6    | write '0 2 * * mon-fri', and otherwise '0 2 * * tue-sat'.
         """)
     void aLikelyMistakeGetsASpellingThatHasNoWarning(String schedule, String advice) {
         List<String> warnings = warnings(EMPTY.backupAt(schedule), "UTC");
@@ -104,10 +84,10 @@ class ScheduleMistakesTest {
 
     @Test
     void verificationsAndTestRestoresAreJudgedToo() {
-        assertThat(warnings(EMPTY.verifyAt("* 4 * * sun").proveAt("0 5 */14 * *"), "UTC"))
+        assertThat(warnings(EMPTY.verifyAt("* 4 * * sun").proveAt("* 5 1 * *"), "UTC"))
                 .satisfiesExactly(
                         verify -> assertThat(verify).contains("(backup-verify-at)", "'0 4 * * sun'"),
-                        prove -> assertThat(prove).contains("(backup-prove-at)", "14d with proveEvery"));
+                        prove -> assertThat(prove).contains("(backup-prove-at)", "'0 5 1 * *'"));
     }
 
     @ParameterizedTest
