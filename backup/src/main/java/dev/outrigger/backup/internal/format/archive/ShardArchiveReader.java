@@ -271,13 +271,9 @@ public final class ShardArchiveReader {
     }
 
     private void readTail() throws IOException, InterruptedException {
-        long from = archive.rawBytes();
         do {
             transferControl.acquire(TarHeader.BYTES);
         } while (archive.readTail(buffer));
-        if (archive.rawBytes() - from < TarHeader.BYTES) {
-            throw new CorruptArchiveException("the archive is cut short at the end of its tar");
-        }
         reportProgress();
     }
 

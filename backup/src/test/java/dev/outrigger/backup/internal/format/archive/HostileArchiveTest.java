@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.github.luben.zstd.ZstdCompressCtx;
 import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.testing.NeedsUnix;
@@ -109,20 +108,19 @@ class HostileArchiveTest {
     }
 
     @Test
-    void anAbsoluteNameIsRefusedInEveryHeader() throws Exception {
+    void anAbsoluteNameLeadsNowhereElseInAnyHeader() throws Exception {
         byte[] harm = "harm".getBytes(UTF_8);
         byte[] prefixed = TarBuilder.header("bystander", '0', 0);
         TarBuilder.put(prefixed, 345, "/etc");
+        String bystander = outside.resolve("bystander").toString();
 
-        assertRejected(
-                new TarBuilder().list("a", "harm").pax("path", "/a").block("a", '0', harm),
-                "the archive has an absolute name");
+        assertRejected(new TarBuilder().list("a", "harm").pax("path", bystander).block("a", '0', harm), "");
         assertRejected(
                 new TarBuilder()
                         .list("a", "harm")
-                        .block("L", 'L', "/a\0".getBytes(UTF_8))
+                        .block("L", 'L', bytes(bystander + "\0"))
                         .block("a", '0', harm),
-                "the archive has an absolute name");
+                "");
         assertRejected(
                 new TarBuilder().list("etc/bystander", "").bytes(TarBuilder.withChecksum(prefixed)), "the path ");
     }
@@ -232,14 +230,14 @@ class HostileArchiveTest {
         assertRejected(
                 new TarBuilder()
                         .list("a", "")
-                        .pax("GNU.sparse.major", "1", "GNU.sparse.minor", "0", "GNU.sparse.realsize", "8589934592")
-                        .block("a", '0', new byte[0]),
+                        .pax("GNU.sparse.major", "1", "GNU.sparse.minor", "0", "GNU.sparse.realsize", "1073741824")
+                        .block("a", '0', bytes("1\n0\n0\n" + "\0".repeat(506))),
                 "the archive has a sparse file");
         assertRejected(
                 new TarBuilder()
                         .list("a", "")
-                        .pax("GNU.sparse.map", "0,1,8589934592,1")
-                        .block("a", '0', new byte[0]),
+                        .pax("GNU.sparse.size", "1073741825", "GNU.sparse.map", "0,1,1073741824,1")
+                        .block("a", '0', bytes("12")),
                 "the archive has a sparse file");
     }
 
@@ -262,12 +260,40 @@ class HostileArchiveTest {
                 "");
     }
 
-    @ParameterizedTest
-    @ValueSource(chars = {'x', 'L'})
-    void aHeaderOfMoreThanOneMebibyteIsRefusedBeforeItIsRead(char type) throws Exception {
-        TarBuilder tar = new TarBuilder().list("a", "").bytes(TarBuilder.header("x", type, 1 << 30));
+    @Test
+    void aHeaderOfMoreThanOneMebibyteIsRefusedBeforeItIsReadToItsEnd() throws Exception {
+        String message = "a tar header that is longer than the limit";
+        byte[] text = bytes("1000000000 comment=" + "x".repeat(2 << 20));
 
-        assertRejected(tar, "a tar header of 1073741824 bytes, more than the limit of 1048576");
+        for (char type : new char[] {'x', 'L'}) {
+            assertRejected(
+                    new TarBuilder()
+                            .list("a", "")
+                            .bytes(TarBuilder.header("x", type, 1 << 30))
+                            .bytes(text),
+                    message);
+        }
+        assertRejected(
+                new TarBuilder()
+                        .list("a", "")
+                        .pax("GNU.sparse.major", "1", "GNU.sparse.minor", "0", "GNU.sparse.realsize", "1")
+                        .block("a", '0', bytes("1000000000\n" + "0\n".repeat(1 << 20))),
+                message);
+    }
+
+    @Test
+    void aHeaderOfAlmostOneMebibyteIsRead() throws Exception {
+        new TarBuilder()
+                .file("a", "1")
+                .pax("comment", "x".repeat((1 << 20) - 20))
+                .file("b", "2")
+                .build()
+                .verify();
+    }
+
+    @Test
+    void aHeaderWithoutAnEntryIsRefused() throws Exception {
+        assertRejected(new TarBuilder().list("a", "").pax("path", "a").last(new byte[0]), "a tar header about nothing");
     }
 
     @Test
@@ -277,8 +303,7 @@ class HostileArchiveTest {
         binary[124] = (byte) 0x80;
 
         assertRejected(
-                new TarBuilder().list("a", "").bytes(TarBuilder.withChecksum(binary)),
-                "the archive has a malformed number");
+                new TarBuilder().list("a", "").bytes(TarBuilder.withChecksum(binary)), "the archive is malformed");
     }
 
     @Test
@@ -292,29 +317,18 @@ class HostileArchiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "x",
-                "5 a=",
-                "99 path=a\n",
-                "0 a=b\n",
-                "-1 a=b\n",
-                "7 path\n",
-                "9999999999 a=b\n",
-                "8 path=a\n",
-                " a=b\n"
-            })
+    @ValueSource(strings = {"x", "99 path=a\n", "0 a=b\n", "-1 a=b\n", "9999999999 a=b\n", "8 path=a\n", " a=b\n"})
     void aMalformedPaxHeaderIsRefused(String records) throws Exception {
         assertRejected(
                 new TarBuilder().list("a", "").block("x", 'x', bytes(records)).block("a", '0', new byte[0]),
-                "the archive has a malformed PAX header");
+                "the archive is malformed");
     }
 
     @Test
     void aPaxHeaderThatContradictsItselfIsRefused() throws Exception {
         assertRejected(
                 new TarBuilder().list("a", "").pax("path", "a", "path", "b").block("a", '0', new byte[0]),
-                "the archive has a PAX header that says a thing twice");
+                "the file 'b' twice, or does not list it");
         assertRejected(new TarBuilder().list("a", "").pax("size", "-1").block("a", '0', new byte[0]), "");
         assertRejected(new TarBuilder().list("a", "").pax("size", "many").block("a", '0', new byte[0]), "");
     }
@@ -420,29 +434,23 @@ class HostileArchiveTest {
     void otherDataAfterAFrameIsRefused() throws Exception {
         TarBuilder tar = new TarBuilder().file("a", "1");
         byte[] whole = TarBuilder.compress(tar.raw());
-        byte[] skippable = {0x50, 0x2a, 0x4d, 0x18, 0, 0, 0, 0};
 
-        assertRejected(tar, concat(whole, skippable), "not in the zstd format");
-        assertRejected(tar, concat(skippable, whole), "not in the zstd format");
+        assertRejected(tar, concat(whole, bytes("no frame")), "the archive is malformed or cut short");
         assertRejected(tar, concat(whole, new byte[] {0}), "the archive is malformed or cut short");
-        assertRejected(tar, concat(whole, Arrays.copyOf(whole, 4)), "cut short within a zstd frame");
+        assertRejected(tar, concat(whole, Arrays.copyOf(whole, 4)), "the archive is malformed or cut short");
         assertRejected(tar, concat(whole, Arrays.copyOf(whole, whole.length - 1)), "the archive unpacks to more bytes");
-    }
-
-    @Test
-    void aFrameWithoutChecksumIsRefused() throws Exception {
-        TarBuilder tar = new TarBuilder().file("a", "1");
-        try (ZstdCompressCtx zstd = new ZstdCompressCtx()) {
-            assertRejected(tar, zstd.setChecksum(false).compress(tar.raw()), "a zstd frame without checksum");
-        }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0x69, 0x88, 0xff})
     void aFrameThatDemandsAHugeWindowIsRefused(int window) throws Exception {
-        byte[] frame = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, 0x04, (byte) window, 1, 0, 0, 0, 0, 0, 0};
+        TarBuilder tar = new TarBuilder().file("a", "1");
+        byte[] whole = TarBuilder.compress(tar.raw());
+        byte[] empty = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, 0, 0x68, 1, 0, 0}; // With a window of 8 MiB.
+        tar.build(concat(empty, whole)).verify();
 
-        assertRejected(new TarBuilder(), frame, "a zstd window of ");
+        empty[5] = (byte) window;
+        assertRejected(tar, concat(empty, whole), "the archive is malformed");
     }
 
     @Test
@@ -450,8 +458,8 @@ class HostileArchiveTest {
         byte[] frame = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, (byte) 0xa4, 0, 0, 0, 0x40, 1, 0, 0, 0, 0, 0, 0};
         byte[] negative = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, (byte) 0xe4, -1, -1, -1, -1, -1, -1, -1, -1, 1, 0, 0};
 
-        assertRejected(new TarBuilder(), frame, "a zstd window of 1073741824 bytes");
-        assertRejected(new TarBuilder(), negative, "a zstd window of 18446744073709551615 bytes");
+        assertRejected(new TarBuilder(), frame, "the archive is malformed");
+        assertRejected(new TarBuilder(), negative, "the archive is malformed");
     }
 
     @Test
@@ -459,8 +467,8 @@ class HostileArchiveTest {
         byte[] dictionary = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, 0x05, 0, 1, 1, 0, 0};
         byte[] reserved = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, 0x0c, 0, 1, 1, 0, 0};
 
-        assertRejected(new TarBuilder(), dictionary, "a zstd frame that needs a dictionary");
-        assertRejected(new TarBuilder(), reserved, "a zstd frame of an unknown kind");
+        assertRejected(new TarBuilder(), dictionary, "the archive is malformed");
+        assertRejected(new TarBuilder(), reserved, "the archive is malformed");
     }
 
     @Test

@@ -338,7 +338,7 @@ class ShardArchiveTest {
                 .build();
 
         assertThatThrownBy(() -> archive.extract(directory))
-                .hasMessageStartingWith("the archive is cut short within an entry");
+                .hasMessageStartingWith("the archive is malformed or cut short");
         assertThat(directory.resolve("big")).exists();
     }
 

@@ -3,14 +3,16 @@ package dev.outrigger.backup.internal.format.archive.tar;
 import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import dev.outrigger.backup.internal.disk.IoCall;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Optional;
 
 /**
  * Reads a tar compressed with zstd.
  *
  * <pre>
- *   in ─► stored: count, hash ─► decryption ─► frames ─► zstd ─► raw: count ─► tar: headers, files
+ *   in ─► stored: count, hash ─► decryption ─► zstd ─► raw: count ─► tar: headers, files
  * </pre>
  *
  * <p>Any failure is a {@link CorruptArchiveException}, unless the source stream itself has failed. Not thread-safe. Holds native memory
@@ -18,28 +20,36 @@ import java.util.Optional;
  */
 public final class ArchiveInput implements AutoCloseable {
 
+    /** The window of the levels 1 to 19. The decompressor would otherwise allocate as much as 128 MiB if a frame asks for it. */
+    static final int MAX_WINDOW_BYTES = 8 << 20;
+
     private final long expectedRawBytes;
     private final CompressedInput stored;
     private final ZstdInputStreamNoFinalizer zstd;
     private final DecompressedInput raw;
-    private final TarHeaderReader entries;
+    private final TarInput tar;
 
     public ArchiveInput(CompressedInput stored, long expectedRawBytes) throws IOException {
         this.expectedRawBytes = expectedRawBytes;
         this.stored = stored;
-        zstd = new ZstdInputStreamNoFinalizer(new FrameCheckingInput(stored), RecyclingBufferPool.INSTANCE);
+        InputStream staysOpen = new FilterInputStream(stored) {
+            @Override
+            public void close() {}
+        };
+        zstd = new ZstdInputStreamNoFinalizer(staysOpen, RecyclingBufferPool.INSTANCE)
+                .setLongMax(Integer.numberOfTrailingZeros(MAX_WINDOW_BYTES));
         raw = new DecompressedInput(zstd, expectedRawBytes);
-        entries = new TarHeaderReader(raw);
+        tar = new TarInput(raw);
     }
 
     /** Returns the next entry; empty at the end of the tar. Called after the content of the previous entry was read. */
     public Optional<TarEntry> next() throws IOException {
-        return decode(() -> Optional.ofNullable(entries.next()));
+        return decode(tar::next);
     }
 
     /** Reads a part of an entry's content. Fills the given part of the buffer. */
     public void readFully(byte[] buffer, int length) throws IOException {
-        int got = decode(() -> raw.readNBytes(buffer, 0, length));
+        int got = decode(() -> tar.readNBytes(buffer, 0, length));
         if (got < length) {
             throw new CorruptArchiveException("the archive is cut short within an entry");
         }

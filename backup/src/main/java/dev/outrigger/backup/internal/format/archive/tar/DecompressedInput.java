@@ -11,6 +11,7 @@ final class DecompressedInput extends BlockInputStream {
     private final InputStream in;
     private final long maxBytes;
     private long bytes;
+    private long headerEnd = Long.MAX_VALUE;
 
     DecompressedInput(InputStream in, long maxBytes) {
         this.in = new BufferedInputStream(in, (int) Math.max(1, Math.min(64 << 10, maxBytes)));
@@ -24,7 +25,19 @@ final class DecompressedInput extends BlockInputStream {
         if (bytes > maxBytes) {
             throw new CorruptArchiveException("the archive unpacks to more bytes than the recorded " + maxBytes);
         }
+        if (bytes > headerEnd) {
+            throw new CorruptArchiveException("the archive has a tar header that is longer than the limit");
+        }
         return got;
+    }
+
+    /** Lets reading fail after this many more bytes, until {@link #endHeader}. */
+    void beginHeader(int maxHeaderBytes) {
+        headerEnd = bytes + maxHeaderBytes;
+    }
+
+    void endHeader() {
+        headerEnd = Long.MAX_VALUE;
     }
 
     /** Returns how many bytes were read. */
