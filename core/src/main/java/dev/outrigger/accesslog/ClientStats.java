@@ -21,7 +21,7 @@ public final class ClientStats {
     /** By the index of the route; created at the first request. */
     private final AtomicReferenceArray<@Nullable RequestStats> byRoute;
 
-    private final Object address;
+    private final String address;
     private final byte[] userAgent;
     private final @Nullable String principal;
     final int hash;
@@ -31,7 +31,7 @@ public final class ClientStats {
 
     long lastSeenMillis;
 
-    ClientStats(Object address, byte[] userAgent, @Nullable String principal, int hash, int routes) {
+    ClientStats(String address, byte[] userAgent, @Nullable String principal, int hash, int routes) {
         this.address = address;
         this.userAgent = userAgent;
         this.principal = principal;
@@ -46,7 +46,7 @@ public final class ClientStats {
                 .toString();
     }
 
-    boolean matches(Object otherAddress, byte[] bytes, int from, int to, @Nullable String otherPrincipal) {
+    boolean matches(String otherAddress, byte[] bytes, int from, int to, @Nullable String otherPrincipal) {
         return Arrays.equals(userAgent, 0, userAgent.length, bytes, from, to)
                 && address.equals(otherAddress)
                 && (principal == null ? otherPrincipal == null : principal.equals(otherPrincipal));
@@ -87,7 +87,7 @@ public final class ClientStats {
                 ? Optional.empty()
                 : Optional.of(new ClientReport(
                         id(),
-                        address.toString(),
+                        address,
                         Optional.of(new String(userAgent, ISO_8859_1)).filter(name -> !name.isEmpty()),
                         Optional.ofNullable(principal),
                         RequestStats.summarize(parts),

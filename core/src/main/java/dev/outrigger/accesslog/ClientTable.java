@@ -37,14 +37,14 @@ public final class ClientTable {
      * Returns a client, and adds it if it is new.
      *
      * @param last the client of the previous request on the same connection, which is checked first
-     * @param address the address of the client: immutable, with {@code equals} and {@code toString}
+     * @param address the address of the client
      * @param bytes contains the header {@code User-Agent}
      * @param from the start of the header in {@code bytes}
      * @param to the end of the header in {@code bytes}, equal to {@code from} if there is none
      * @param principal the authenticated name of the client
      */
     public ClientStats find(
-            @Nullable ClientStats last, Object address, byte[] bytes, int from, int to, @Nullable String principal) {
+            @Nullable ClientStats last, String address, byte[] bytes, int from, int to, @Nullable String principal) {
         int end = Math.min(to, from + MAX_USER_AGENT_BYTES);
         if (last != null && !last.evicted && last.matches(address, bytes, from, end, principal)) {
             return last;
@@ -62,7 +62,7 @@ public final class ClientTable {
         return added;
     }
 
-    private static int hash(Object address, byte[] bytes, int from, int to, @Nullable String principal) {
+    private static int hash(String address, byte[] bytes, int from, int to, @Nullable String principal) {
         int hash = address.hashCode();
         for (int i = from; i < to; i++) {
             hash = 31 * hash + bytes[i];

@@ -1,5 +1,6 @@
 package dev.outrigger.http;
 
+import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +79,7 @@ public interface Request {
      * Returns the address of the client: that of the connection, or the one that trusted proxies forward. Empty if there is none, as with
      * a Unix domain socket or in a test.
      */
-    default Optional<IpAddress> clientAddress() {
+    default Optional<InetAddress> clientAddress() {
         return Optional.empty();
     }
 

@@ -249,12 +249,12 @@ public final class OpsSidecarBuilder implements Registrar {
      *
      * <p>Default: all clients are allowed.
      *
-     * <p>The canonical spelling has no leading zeros, upper-case letters or zone, and a range has no bits set after its
+     * <p>An IPv4 address has no leading zeros, an IPv6 address has no zone, and a range has no bits set after its
      * prefix. A client at {@code ::ffff:10.0.0.1} counts as {@code 10.0.0.1}. {@code ::/0} covers all IPv6 addresses
      * and no IPv4 address.
      *
-     * @param ranges addresses such as {@code 192.0.2.7}, or ranges such as {@code 10.0.0.0/8}, in canonical spelling.
-     *     Host names are not accepted
+     * @param ranges addresses such as {@code 192.0.2.7}, or ranges such as {@code 10.0.0.0/8}. Host names are not
+     *     accepted
      * @throws IllegalArgumentException if there is no range, or one is malformed
      */
     public OpsSidecarBuilder allow(String... ranges) {

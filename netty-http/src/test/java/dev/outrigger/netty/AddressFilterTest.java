@@ -3,7 +3,6 @@ package dev.outrigger.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.http.Access;
-import dev.outrigger.http.IpAddress;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Response;
@@ -17,6 +16,7 @@ import dev.outrigger.netty.internal.server.ExpectedResponses;
 import dev.outrigger.netty.internal.server.RawClient;
 import dev.outrigger.netty.internal.server.TestCertificates;
 import dev.outrigger.netty.internal.server.TestServer;
+import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ final class AddressFilterTest {
             Route.get("/who")
                     .access(Access.PROBE)
                     .handledBy(r -> Response.text(
-                            200, r.clientAddress().map(IpAddress::toString).orElse("unknown")))
+                            200, r.clientAddress().map(NetUtil::toAddressString).orElse("unknown")))
         };
     }
 

@@ -75,7 +75,7 @@ final class BalancerChecksTest {
                     .access(Access.PROBE)
                     .handledBy(r -> Response.text(
                             200,
-                            r.clientAddress().orElseThrow() + " "
+                            r.clientAddress().orElseThrow().getHostAddress() + " "
                                     + r.principal().isPresent() + " " + r.canSeeDetails())))
             .route(Route.writing(Method.POST, "/own")
                     .handledBy(r -> Response.text(200, "write " + writes.incrementAndGet())));

@@ -1,7 +1,7 @@
 package dev.outrigger.http.internal;
 
-import dev.outrigger.http.IpAddress;
 import dev.outrigger.http.Request;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
 
@@ -12,8 +12,8 @@ import java.util.Locale;
  */
 public final class LocalClient {
 
-    private static final IpAddress V4 = IpAddress.parse("127.0.0.1");
-    private static final IpAddress V6 = IpAddress.parse("::1");
+    private static final InetAddress V4 = IpRange.parse("127.0.0.1").first();
+    private static final InetAddress V6 = IpRange.parse("::1").first();
 
     /** What nginx forwards for a client on a Unix domain socket. */
     private static final String UNIX_SOCKET = "unix:";
@@ -21,7 +21,7 @@ public final class LocalClient {
     private LocalClient() {}
 
     /** Tells whether an address is 127.0.0.1 or ::1. Some service meshes pass on remote clients from other loopback addresses. */
-    public static boolean isLocal(IpAddress address) {
+    public static boolean isLocal(InetAddress address) {
         return address.equals(V4) || address.equals(V6);
     }
 

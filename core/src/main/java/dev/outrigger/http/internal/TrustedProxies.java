@@ -1,6 +1,6 @@
 package dev.outrigger.http.internal;
 
-import dev.outrigger.http.IpAddress;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -36,13 +36,13 @@ public final class TrustedProxies {
      * @return the client; if all addresses are trusted proxies, the leftmost address, or the peer if the header is missing; empty
      *     if an address is malformed
      */
-    public static Optional<IpAddress> client(List<IpRange> proxies, IpAddress peer, List<String> forwardedFor) {
-        IpAddress client = peer;
+    public static Optional<InetAddress> client(List<IpRange> proxies, InetAddress peer, List<String> forwardedFor) {
+        InetAddress client = peer;
         String chain = String.join(",", forwardedFor);
         int end = forwardedFor.isEmpty() ? -1 : chain.length();
         while (end >= 0 && IpRange.anyContains(proxies, client)) {
             int comma = chain.lastIndexOf(',', end - 1);
-            Optional<IpAddress> next = address(chain.substring(comma + 1, end).strip());
+            Optional<InetAddress> next = address(chain.substring(comma + 1, end).strip());
             if (next.isEmpty()) {
                 return Optional.empty();
             }
@@ -53,14 +53,14 @@ public final class TrustedProxies {
     }
 
     /** Parses an address as proxies write it. */
-    static Optional<IpAddress> address(String text) {
+    static Optional<InetAddress> address(String text) {
         Matcher withPort = WITH_PORT.matcher(text);
         if (!withPort.matches()) {
-            return IpAddress.tryParse(text);
+            return IpRange.address(text);
         }
         return withPort.group(1) != null
-                ? IpAddress.tryParse(withPort.group(1))
-                : IpAddress.tryParse(withPort.group(2))
+                ? IpRange.address(withPort.group(1))
+                : IpRange.address(withPort.group(2))
                         .filter(address -> withPort.group(2).indexOf(':') >= 0);
     }
 }

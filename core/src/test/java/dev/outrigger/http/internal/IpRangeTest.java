@@ -3,8 +3,6 @@ package dev.outrigger.http.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.outrigger.http.IpAddress;
-import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -78,31 +76,8 @@ final class IpRangeTest {
         "0:0:0:0:0:ffff:102:304, ::ffff:1.2.3.4",
         "::ffff:0102:304, ::ffff:1.2.3.4",
     })
-    void aNonCanonicalAddressIsRejectedWithTheCanonicalOneInTheMessage(String text, String canonical) {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> IpAddress.parse(text))
-                .withMessage("address: '" + text + "' (expected: '" + canonical + "', its canonical spelling)");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "0.0.0.0",
-                "10.0.0.1",
-                "255.255.255.255",
-                "::",
-                "::1",
-                "1::",
-                "2001:db8::1",
-                "fe80::1:0:0:1",
-                "1:2:3:4:5:6:7:8",
-                "1:0:3:4:5:6:7:8",
-                "1::4:0:0:7:8",
-                "0:2:3:4:5:6:7:8",
-                "ffff::ffff"
-            })
-    void theCanonicalTextIsParsedAndFormatted(String text) {
-        assertThat(IpAddress.parse(text)).hasToString(text);
+    void eachSpellingOfAnIpv6AddressMeansTheSame(String text, String canonical) {
+        assertThat(IpRange.parse(text)).isEqualTo(IpRange.parse(canonical));
     }
 
     @ParameterizedTest
@@ -153,22 +128,23 @@ final class IpRangeTest {
         "2001:db8::/32, 2001:db9::, false",
         "2001:db8::/65, 2001:db8::7fff:ffff:ffff:ffff, true",
         "2001:db8::/65, 2001:db8:0:0:8000::, false",
+        "::/0, fe80::1, true",
+        "fc00::/7, fe80::1, false",
+        "::1, ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff, false",
         "::1, ::1, true",
         "::1, ::2, false",
     })
     void aRangeContainsAddressesWithTheSamePrefix(String range, String address, boolean inside) {
-        assertThat(IpRange.parse(range).contains(IpAddress.parse(address))).isEqualTo(inside);
+        assertThat(IpRange.parse(range).contains(IpRange.parse(address).first()))
+                .isEqualTo(inside);
     }
 
     @Test
     void anIpv4MappedAddressEqualsTheIpv4Address() throws UnknownHostException {
-        byte[] mapped = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1, 10, 0, 0, 1};
-        assertThat(IpAddress.of(InetAddress.getByAddress(new byte[] {10, 0, 0, 1})))
-                .isEqualTo(IpAddress.of(Inet6Address.getByAddress(null, mapped, -1)))
-                .isEqualTo(IpAddress.parse("::ffff:10.0.0.1"))
-                .isEqualTo(IpAddress.parse("::ffff:a00:1"))
-                .hasSameHashCodeAs(IpAddress.parse("10.0.0.1"))
-                .hasToString("10.0.0.1");
+        assertThat(InetAddress.getByAddress(new byte[] {10, 0, 0, 1}))
+                .isEqualTo(IpRange.parse("::ffff:10.0.0.1").first())
+                .isEqualTo(IpRange.parse("::ffff:a00:1").first())
+                .isEqualTo(IpRange.parse("10.0.0.1").first());
     }
 
     @Test
@@ -181,8 +157,9 @@ final class IpRangeTest {
     @Test
     void aListContainsTheAddressesOfAllItsRanges() {
         List<IpRange> list = IpRange.parseAll("allow", List.of("10.0.0.0/8", "::1"));
-        assertThat(IpRange.anyContains(list, IpAddress.parse("10.1.1.1"))).isTrue();
-        assertThat(IpRange.anyContains(list, IpAddress.parse("::1"))).isTrue();
-        assertThat(IpRange.anyContains(list, IpAddress.parse("127.0.0.1"))).isFalse();
+        assertThat(IpRange.anyContains(list, IpRange.parse("10.1.1.1").first())).isTrue();
+        assertThat(IpRange.anyContains(list, IpRange.parse("::1").first())).isTrue();
+        assertThat(IpRange.anyContains(list, IpRange.parse("127.0.0.1").first()))
+                .isFalse();
     }
 }

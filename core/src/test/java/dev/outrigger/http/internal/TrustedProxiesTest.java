@@ -2,7 +2,7 @@ package dev.outrigger.http.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.http.IpAddress;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -14,8 +14,8 @@ final class TrustedProxiesTest {
     private final List<IpRange> proxies = IpRange.parseAll("trusted proxies", List.of("10.0.0.0/8", "2001:db8::/32"));
 
     private Optional<String> client(String peer, String... forwardedFor) {
-        return TrustedProxies.client(proxies, IpAddress.parse(peer), List.of(forwardedFor))
-                .map(IpAddress::toString);
+        return TrustedProxies.client(proxies, IpRange.parse(peer).first(), List.of(forwardedFor))
+                .map(InetAddress::getHostAddress);
     }
 
     @Test
@@ -42,9 +42,9 @@ final class TrustedProxiesTest {
     @Test
     void portsAndAllFormsOfIpv6AddressesAreAccepted() {
         assertThat(client("10.0.0.1", "198.51.100.1:4711")).hasValue("198.51.100.1");
-        assertThat(client("10.0.0.1", "[2001:DB9:0:0:0:0:0:1]:4711")).hasValue("2001:db9::1");
-        assertThat(client("10.0.0.1", "[2001:db9::1]")).hasValue("2001:db9::1");
-        assertThat(client("10.0.0.1", "2001:0db9::0001")).hasValue("2001:db9::1");
+        assertThat(client("10.0.0.1", "[2001:DB9:0:0:0:0:0:1]:4711")).hasValue("2001:db9:0:0:0:0:0:1");
+        assertThat(client("10.0.0.1", "[2001:db9::1]")).hasValue("2001:db9:0:0:0:0:0:1");
+        assertThat(client("10.0.0.1", "2001:0db9::0001")).hasValue("2001:db9:0:0:0:0:0:1");
         assertThat(client("10.0.0.1", "198.51.100.1, ::ffff:10.0.0.2")).hasValue("198.51.100.1");
     }
 

@@ -1,7 +1,6 @@
 package dev.outrigger.agent;
 
 import dev.outrigger.http.Handler;
-import dev.outrigger.http.IpAddress;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.Request;
@@ -11,6 +10,7 @@ import dev.outrigger.json.JsonSchema;
 import dev.outrigger.metrics.JmxSource;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
+import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -66,6 +66,7 @@ final class RulesRoute implements Handler {
     private boolean isOwnName(String host) {
         String name = host.replaceFirst(":[0-9]*$", "");
         return hostNames.stream().anyMatch(name::equalsIgnoreCase)
-                || IpAddress.tryParse(name.replaceAll("^\\[|]$", "")).isPresent();
+                || NetUtil.isValidIpV4Address(name)
+                || NetUtil.isValidIpV6Address(name);
     }
 }

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreException.Kind;
-import dev.outrigger.http.IpAddress;
 import dev.outrigger.http.internal.IpRange;
 import java.net.URI;
 import java.net.URL;
@@ -115,7 +114,7 @@ final class Proxies {
 
     private static boolean isInRange(String range, String host) {
         try {
-            return IpAddress.tryParse(host)
+            return IpRange.address(host)
                     .filter(IpRange.parse(range)::contains)
                     .isPresent();
         } catch (IllegalArgumentException e) { // The entry may be meant for other programs that share the list.

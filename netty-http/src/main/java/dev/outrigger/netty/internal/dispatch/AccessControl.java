@@ -2,10 +2,10 @@ package dev.outrigger.netty.internal.dispatch;
 
 import dev.outrigger.http.Access;
 import dev.outrigger.http.Authenticator;
-import dev.outrigger.http.IpAddress;
 import dev.outrigger.http.Principal;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.ProblemException;
+import dev.outrigger.http.internal.IpRange;
 import dev.outrigger.log.Log;
 import dev.outrigger.netty.internal.http1.RemotePeer;
 import dev.outrigger.netty.internal.http1.RequestHead;
@@ -202,7 +202,7 @@ public final class AccessControl {
 
         private static boolean isIpLiteral(String name) {
             boolean bracketed = name.startsWith("[") && name.endsWith("]");
-            return IpAddress.tryParse(bracketed ? name.substring(1, name.length() - 1) : name)
+            return IpRange.address(bracketed ? name.substring(1, name.length() - 1) : name)
                     .filter(address -> bracketed == (name.indexOf(':') >= 0))
                     .isPresent();
         }

@@ -1,12 +1,12 @@
 package dev.outrigger.netty.internal.dispatch;
 
-import dev.outrigger.http.IpAddress;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.internal.IpRange;
 import dev.outrigger.http.internal.TrustedProxies;
 import dev.outrigger.netty.internal.http1.RemotePeer;
 import dev.outrigger.netty.internal.http1.RequestHead;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +29,7 @@ public record AddressFilter(List<IpRange> allowed, List<IpRange> trustedProxies)
         if (allowed.isEmpty() && trustedProxies.isEmpty()) {
             return true;
         }
-        Optional<IpAddress> address = peer.address();
+        Optional<InetAddress> address = peer.address();
         if (address.isEmpty()) {
             return false;
         }
@@ -46,7 +46,7 @@ public record AddressFilter(List<IpRange> allowed, List<IpRange> trustedProxies)
         if (head.peer().isTrustedProxy()) {
             // A proxy that sends a PROXY header passes bytes on unchanged, so its client may have written the field.
             List<String> forwardedFor = head.peer().hasProxyHeader() ? List.of() : head.headers("X-Forwarded-For");
-            IpAddress client = head.peer()
+            InetAddress client = head.peer()
                     .address()
                     .flatMap(peer -> TrustedProxies.client(trustedProxies, peer, forwardedFor))
                     .filter(this::allows)
@@ -55,7 +55,7 @@ public record AddressFilter(List<IpRange> allowed, List<IpRange> trustedProxies)
         }
     }
 
-    private boolean allows(IpAddress address) {
+    private boolean allows(InetAddress address) {
         return allowed.isEmpty() || IpRange.anyContains(allowed, address);
     }
 

@@ -1,10 +1,11 @@
 package dev.outrigger.netty.internal.http1;
 
-import dev.outrigger.http.IpAddress;
 import dev.outrigger.http.internal.LocalClient;
 import dev.outrigger.netty.internal.tls.ClientCertificate;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
@@ -17,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 public final class RemotePeer {
 
     private final Channel channel;
-    private final String nameWithoutAddress;
 
-    /** Cached, because each request needs it. */
-    private Optional<IpAddress> address = Optional.empty();
+    // Cached, because each request needs them.
+    private Optional<InetAddress> address = Optional.empty();
+    private String name;
 
     private @Nullable ClientCertificate certificate;
     private boolean certificateRequired;
@@ -30,20 +31,21 @@ public final class RemotePeer {
 
     public RemotePeer(Channel channel) {
         this.channel = channel;
-        this.nameWithoutAddress = channel instanceof SocketChannel ? "unknown" : "unix";
+        this.name = channel instanceof SocketChannel ? "unknown" : "unix";
     }
 
     /** Returns the address of the peer's socket; empty if it is a Unix domain socket, or the peer disconnected before the first call. */
-    public Optional<IpAddress> address() {
+    public Optional<InetAddress> address() {
         if (address.isEmpty() && channel.remoteAddress() instanceof InetSocketAddress remote) {
-            address = Optional.of(IpAddress.of(remote.getAddress()));
+            name = NetUtil.bytesToIpAddress(remote.getAddress().getAddress());
+            address = Optional.of(remote.getAddress());
         }
         return address;
     }
 
     /** Returns whether the peer is on a Unix domain socket, 127.0.0.1 or ::1. It may still be a proxy for other clients. */
     boolean isLocal() {
-        Optional<IpAddress> known = address();
+        Optional<InetAddress> known = address();
         return known.isPresent() ? LocalClient.isLocal(known.get()) : !(channel instanceof SocketChannel);
     }
 
@@ -99,13 +101,10 @@ public final class RemotePeer {
         return current == null ? Optional.empty() : current.ifTrusted();
     }
 
-    /** Returns what logs and statistics show in place of the address if there is none. */
-    public String nameWithoutAddress() {
-        return nameWithoutAddress;
-    }
-
+    /** Returns what logs and statistics show: the address as in RFC 5952, or a word if there is none. */
     @Override
     public String toString() {
-        return address().map(IpAddress::toString).orElse(nameWithoutAddress);
+        address();
+        return name;
     }
 }

@@ -3,7 +3,6 @@ package dev.outrigger.netty.internal.http1;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.outrigger.http.IpAddress;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Principal;
@@ -11,6 +10,8 @@ import dev.outrigger.http.Query;
 import dev.outrigger.http.RequestNotes;
 import dev.outrigger.http.internal.LocalClient;
 import dev.outrigger.http.internal.ServerRequest;
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -63,7 +64,7 @@ public final class RequestHead implements ServerRequest {
     private boolean seesDetails;
     private boolean insecureWrites;
     private @Nullable RemotePeer peer;
-    private @Nullable IpAddress forwardedAddress;
+    private @Nullable InetAddress forwardedAddress;
     private @Nullable Principal principal;
     private @Nullable RequestNotes notes;
 
@@ -148,7 +149,7 @@ public final class RequestHead implements ServerRequest {
     }
 
     /** Sets the client's address as a trusted proxy reports it. */
-    public void setForwardedAddress(IpAddress client) {
+    public void setForwardedAddress(InetAddress client) {
         this.forwardedAddress = client;
     }
 
@@ -344,8 +345,13 @@ public final class RequestHead implements ServerRequest {
     }
 
     @Override
-    public Optional<IpAddress> clientAddress() {
+    public Optional<InetAddress> clientAddress() {
         return forwardedAddress != null ? Optional.of(forwardedAddress) : peer().address();
+    }
+
+    /** Returns what logs and statistics show as the client's address. */
+    public String clientName() {
+        return forwardedAddress != null ? NetUtil.toAddressString(forwardedAddress) : peer().toString();
     }
 
     @Override

@@ -8,7 +8,6 @@ import dev.outrigger.accesslog.ClientTable;
 import dev.outrigger.accesslog.LogSubject;
 import dev.outrigger.accesslog.Outcome;
 import dev.outrigger.accesslog.TraceParent;
-import dev.outrigger.http.IpAddress;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Principal;
 import dev.outrigger.http.Problem;
@@ -109,12 +108,11 @@ public final class RequestRecorder {
     }
 
     private static ClientStats findClient(ClientTable table, RequestHead head, @Nullable ClientStats last) {
-        Optional<IpAddress> address = head.clientAddress();
         Optional<Principal> principal = head.principal();
         int agent = head.indexOf("User-Agent");
         return table.find(
                 last,
-                address.isPresent() ? address.get() : head.peer().nameWithoutAddress(),
+                head.clientName(),
                 head.bytes(),
                 agent < 0 ? 0 : head.valueStart(agent),
                 agent < 0 ? 0 : head.valueEnd(agent),
@@ -143,8 +141,7 @@ public final class RequestRecorder {
         }
         ClientTable table = clients;
         if (table != null) {
-            Object address = peer.address().map(Object.class::cast).orElseGet(peer::nameWithoutAddress);
-            table.find(null, address, NO_USER_AGENT, 0, 0, null)
+            table.find(null, peer.toString(), NO_USER_AGENT, 0, 0, null)
                     .record(unmatched.index(), true, bytes, nanos, clock.millis());
         }
     }
@@ -173,7 +170,7 @@ public final class RequestRecorder {
         return new CallerInfo(
                 head.requestId(),
                 traceParents.size() == 1 ? TraceParent.parse(traceParents.get(0)) : Optional.empty(),
-                head.clientAddress().map(IpAddress::toString).orElseGet(head.peer()::nameWithoutAddress),
+                head.clientName(),
                 head.principal().map(Principal::name));
     }
 

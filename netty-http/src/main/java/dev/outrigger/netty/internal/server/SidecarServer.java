@@ -7,7 +7,6 @@ import dev.outrigger.accesslog.LatencyBuckets;
 import dev.outrigger.accesslog.LogSubject;
 import dev.outrigger.accesslog.Outcome;
 import dev.outrigger.concurrent.Waits;
-import dev.outrigger.http.IpAddress;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Principal;
 import dev.outrigger.http.RequestNotes;
@@ -21,6 +20,7 @@ import dev.outrigger.netty.internal.http1.RequestHead;
 import dev.outrigger.netty.internal.http1.RequestParser;
 import dev.outrigger.text.EditDistance;
 import io.netty.channel.EventLoop;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
 import java.net.SocketAddress;
 import java.time.Duration;
@@ -110,9 +110,9 @@ public final class SidecarServer {
                 HandlerInvoker.class,
                 HttpConnection.class,
                 HttpExchange.class,
-                IpAddress.class,
                 LatencyBuckets.class,
                 LogSubject.class,
+                NetUtil.class,
                 Outcome.class,
                 Permission.class,
                 Principal.class,
