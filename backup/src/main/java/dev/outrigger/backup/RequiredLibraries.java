@@ -22,7 +22,9 @@ final class RequiredLibraries {
         List<Library> needed = new ArrayList<>(List.of(
                 new Library("zstd-jni", "com.github.luben.zstd.Zstd", "1.5.5-11"),
                 new Library(
-                        "commons-compress", "org.apache.commons.compress.archivers.tar.TarArchiveInputStream", "1.25")));
+                        "commons-compress",
+                        "org.apache.commons.compress.archivers.tar.TarArchiveInputStream",
+                        "1.25")));
         // A host that uses directories only may exclude the AWS SDK, its largest dependency.
         if (roots.stream().anyMatch(S3Location.class::isInstance)) {
             needed.add(new Library(

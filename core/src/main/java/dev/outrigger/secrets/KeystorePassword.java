@@ -124,7 +124,9 @@ public final class KeystorePassword {
             return decode(file, bytes);
         } catch (IOException e) {
             throw new SecretStoreException(
-                    Reason.WRONG_PASSWORD, FileFailures.explain("Cannot read the keystore password from " + file, e), e);
+                    Reason.WRONG_PASSWORD,
+                    FileFailures.explain("Cannot read the keystore password from " + file, e),
+                    e);
         } finally {
             Arrays.fill(bytes, (byte) 0);
         }

@@ -73,8 +73,9 @@ class TypedSettingsTest {
         Files.writeString(file(), "# ours\r\nport=1\r\ntoken-file=C:\\tokens\r\n", charset);
 
         assertThatThrownBy(() -> Settings.fromFile(file()))
-                .hasMessage(file() + ", line " + line
-                        + ": The line has bytes of another encoding, such as UTF-16 or Latin-1. Save the file as UTF-8.");
+                .hasMessage(
+                        file() + ", line " + line
+                                + ": The line has bytes of another encoding, such as UTF-16 or Latin-1. Save the file as UTF-8.");
         assertThat(log.lines()).isEmpty();
     }
 

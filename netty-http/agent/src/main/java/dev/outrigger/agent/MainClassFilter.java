@@ -97,8 +97,7 @@ final class MainClassFilter {
     }
 
     boolean accepts(String mainClass) {
-        Map<String, String> preset =
-                find("preset").flatMap(Presets::settings).orElse(Collections.emptyMap());
+        Map<String, String> preset = find("preset").flatMap(Presets::settings).orElse(Collections.emptyMap());
         try {
             List<String> names = parse(find("main-class").orElse(preset.getOrDefault("main-class", "*")));
             return names.contains("*") || names.contains(mainClass);

@@ -148,10 +148,8 @@ class ExporterFileTest {
         String yaml = "# Größe\r\nincludeObjectNames: ['t:*']\r\n";
         String json = "{\n\t\"includeObjectNames\":\t[\n\t\t\"t:*\"\n\t]\n}\n";
 
-        for (byte[] content : List.of(
-                ("\uFEFF" + yaml).getBytes(UTF_8),
-                yaml.getBytes(ISO_8859_1),
-                json.getBytes(UTF_8))) {
+        for (byte[] content :
+                List.of(("\uFEFF" + yaml).getBytes(UTF_8), yaml.getBytes(ISO_8859_1), json.getBytes(UTF_8))) {
             assertThat(RuleSeries.of(rules(new YamlDocument("a.yml", content))))
                     .containsExactly("unknown t_A_Count 5.0");
         }

@@ -114,9 +114,7 @@ final class Proxies {
 
     private static boolean isInRange(String range, String host) {
         try {
-            return IpRange.address(host)
-                    .filter(IpRange.parse(range)::contains)
-                    .isPresent();
+            return IpRange.address(host).filter(IpRange.parse(range)::contains).isPresent();
         } catch (IllegalArgumentException e) { // The entry may be meant for other programs that share the list.
             return false;
         }
