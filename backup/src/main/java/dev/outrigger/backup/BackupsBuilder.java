@@ -719,7 +719,7 @@ public final class BackupsBuilder {
      *     there is none; or the host has declared a table that contains the state directory or a root
      * @throws IOException if the state directory cannot be read or written, or another process uses it; or if a file
      *     with a signing key or with recipients cannot be read
-     * @throws dev.outrigger.ops.UnsupportedLibraryException if a library is missing or too old, or the native library
+     * @throws dev.outrigger.ops.UnsupportedLibraryException if a library is missing, or the native library
      *     of zstd cannot be loaded
      */
     public Backups open() throws IOException {

@@ -38,7 +38,7 @@ class QueryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a=%", "a=%z1", "%=a", "a=%00", "a=%ff", "b&a=%2"})
+    @ValueSource(strings = {"a=%", "a=%z1", "a=%+1", "a=%-0", "%=a", "a=%00", "a=%ff", "b&a=%2"})
     void malformedPercentEncodingIsRejectedWith400(String raw) {
         assertBadRequest(() -> Query.parse(raw));
     }

@@ -144,6 +144,15 @@ class ExporterFileTest {
     }
 
     @Test
+    void aHugeFileIsRefused(@TempDir Path home) throws Exception {
+        Path file = Files.write(home.resolve("a.yml"), new byte[YamlDocument.MAX_BYTES + 1]);
+
+        assertThatThrownBy(() -> YamlDocument.contentOf(file))
+                .isInstanceOf(ExporterFileException.class)
+                .hasMessageContaining("it is larger than 16 MiB");
+    }
+
+    @Test
     void encodingsLineEndsAndTabsInJsonMakeNoDifference() throws Exception {
         String yaml = "# Größe\r\nincludeObjectNames: ['t:*']\r\n";
         String json = "{\n\t\"includeObjectNames\":\t[\n\t\t\"t:*\"\n\t]\n}\n";

@@ -139,6 +139,8 @@ class CaBundleTest {
         assertRefused("Certificate 2 of the file in AWS_CA_BUNDLE is malformed.");
         Files.writeString(bundle, "");
         assertRefused("The file in AWS_CA_BUNDLE has no certificate.");
+        Files.writeString(bundle, pem + "\n".repeat(CaBundle.MAX_BYTES));
+        assertRefused("Cannot read the file in AWS_CA_BUNDLE: it is larger than 16 MiB.");
         Files.delete(bundle);
         assertRefused("Cannot read the file in AWS_CA_BUNDLE: it does not exist.");
     }

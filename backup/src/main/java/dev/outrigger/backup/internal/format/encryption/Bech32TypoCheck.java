@@ -2,7 +2,10 @@ package dev.outrigger.backup.internal.format.encryption;
 
 import java.util.Locale;
 
-/** Finds typing errors in age keys, following BIP 173. Does not use jagged, since a builder checks keys before it looks for that library. */
+/**
+ * Finds typing errors in age keys, following BIP 173. The decoder of jagged cannot take its place: it overflows above 256 bytes, and a post-quantum
+ * recipient has 1,216. A builder also checks keys before it looks for that library.
+ */
 final class Bech32TypoCheck {
 
     private static final String ALPHABET = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";

@@ -46,6 +46,15 @@ class TypedKeysTest {
                 .isEqualTo(ONLINE.recipients());
     }
 
+    /** It is far longer than the 90 characters of BIP 173. */
+    @Test
+    void aPostQuantumRecipientIsSkipped() {
+        String key = "age1pq1" + "q".repeat(1946) + "tn9x8d";
+
+        assertThat(ParsedRecipients.parse(key + "\n" + ONLINE.recipient()).usable())
+                .isEqualTo(ONLINE.recipients());
+    }
+
     /** With a 1 in place of an l, a key has the form of a plugin's. */
     @Test
     void aMistypedRecipientIsNeverSkipped() {
