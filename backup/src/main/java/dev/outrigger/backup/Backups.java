@@ -37,7 +37,6 @@ import dev.outrigger.backup.internal.node.StateDirectoryCheck;
 import dev.outrigger.backup.internal.node.Topology;
 import dev.outrigger.backup.internal.node.UnfinishedJobsText;
 import dev.outrigger.backup.internal.node.WrittenLocations;
-import dev.outrigger.backup.internal.node.cluster.ShardTask;
 import dev.outrigger.backup.internal.node.http.AcknowledgementRoutes;
 import dev.outrigger.backup.internal.node.http.AllLocationsListing;
 import dev.outrigger.backup.internal.node.http.BackupRoutes;
@@ -287,7 +286,8 @@ public final class Backups implements Extension, AutoCloseable {
 
     /** Returns the types of the library's own jobs. {@link #addTaskTypes} and the topology add their handlers. */
     static List<JobType<?>> jobTypes() {
-        return List.of(
+        List<JobType<?>> all = new ArrayList<>(BackupsBuilder.memberJobTypes());
+        all.addAll(List.of(
                 BackupTask.JOB,
                 RestoreTask.JOB,
                 VerifyTask.JOB,
@@ -295,9 +295,8 @@ public final class Backups implements Extension, AutoCloseable {
                 TestRestoreTask.JOB,
                 CleanupTask.JOB,
                 DroppedTableService.JOB,
-                BackupScheduler.JOB,
-                ShardTask.JOB,
-                ShardTask.TEST_RESTORE_JOB);
+                BackupScheduler.JOB));
+        return all;
     }
 
     private void addTaskTypes(TaskOptions options, boolean clearAllowed) {

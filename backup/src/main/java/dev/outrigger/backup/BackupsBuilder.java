@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.format.encryption.ReloadingIdentities;
 import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.node.JobStateStores;
 import dev.outrigger.backup.internal.node.SingleNodeTopology;
 import dev.outrigger.backup.internal.node.Topology;
@@ -18,6 +19,7 @@ import dev.outrigger.backup.internal.node.cluster.ClusterContext;
 import dev.outrigger.backup.internal.node.cluster.ClusterTopology;
 import dev.outrigger.backup.internal.node.cluster.PeerClient;
 import dev.outrigger.backup.internal.node.cluster.PeerHttpClient;
+import dev.outrigger.backup.internal.node.cluster.ShardTask;
 import dev.outrigger.backup.internal.operation.replacement.RestoreWait;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestoreMarkers;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
@@ -554,6 +556,11 @@ public final class BackupsBuilder {
         placement = Optional.of(requireNonNull(newPlacement, "placement"));
         peers = requireNonNull(newPeers, "peers");
         return this;
+    }
+
+    /** Returns the types of jobs that only a member runs. Every node knows them, since it may have been a member. */
+    static List<JobType<?>> memberJobTypes() {
+        return List.of(ShardTask.JOB, ShardTask.TEST_RESTORE_JOB);
     }
 
     /** Chooses between a node on its own and a member of a cluster. */
