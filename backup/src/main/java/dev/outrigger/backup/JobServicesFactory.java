@@ -185,7 +185,7 @@ final class JobServicesFactory {
     }
 
     private static JobHistory jobHistory(TaskQueue queue) {
-        List<Location> planned = queue.tasks(BackupScheduler.TYPE)
+        List<Location> planned = queue.tasks(BackupScheduler.JOB)
                 .filter(task -> !task.state().isFinal())
                 .flatMap(task -> ScheduledJob.of(task).stream())
                 .filter(job -> job.kind() == ScheduledJob.Kind.BACKUP)

@@ -35,10 +35,8 @@ import java.util.Optional;
 /** Makes a backup. A canceled or finally failed backup leaves no files. */
 public final class BackupTask extends JobAttempt {
 
-    public static final String TYPE = "backup";
-
     public static final JobType<BackupRequest> JOB = new JobType<>(
-            TYPE,
+            "backup",
             "backup",
             JobType.Start.AFTER_SIDECAR,
             BackupRequest.class,

@@ -37,9 +37,7 @@ import java.util.stream.Stream;
  */
 public final class CleanupTask extends StoredBackupTask {
 
-    public static final String TYPE = "gc";
-
-    public static final JobType<StoredBackupTaskPayload> JOB = type(TYPE, "cleanup", JobType.Start.AFTER_SIDECAR);
+    public static final JobType<StoredBackupTaskPayload> JOB = type("gc", "cleanup", JobType.Start.AFTER_SIDECAR);
 
     static final Duration INTERVAL = Duration.ofDays(1);
 

@@ -50,7 +50,7 @@ public final class DamageRecordMigration {
 
     /** Reads the results of verifications. Called before any location is opened. */
     public void readHistory(TaskQueue queue) {
-        Stream.concat(queue.tasks(VerifyTask.TYPE), queue.tasks(VerifyTask.TYPE_OF_ALL))
+        Stream.concat(queue.tasks(VerifyTask.JOB), queue.tasks(VerifyTask.JOB_OF_ALL))
                 .sorted(Comparator.comparing(Task::updatedAt))
                 .forEach(job -> {
                     try {
@@ -66,15 +66,16 @@ public final class DamageRecordMigration {
         return job.result()
                 .object()
                 .filter(json -> json.optionalBoolean("stored").isEmpty())
-                .map(json -> job.type().equals(VerifyTask.TYPE_OF_ALL) ? json.objects("damaged") : List.of(json))
+                .map(json -> VerifyTask.JOB_OF_ALL.matches(job) ? json.objects("damaged") : List.of(json))
                 .map(backups -> backups.stream()
                         .map(json -> VerificationResult.read(json, new BackupId(json.string("backup_id"))))
                         .toList());
     }
 
     private void add(Task job, List<VerificationResult> results) {
-        Location location = StoredBackupTaskPayload.decode(job.payload()).location();
-        if (job.type().equals(VerifyTask.TYPE_OF_ALL)) {
+        Location location =
+                job.input(StoredBackupTaskPayload.class).orElseThrow().location();
+        if (VerifyTask.JOB_OF_ALL.matches(job)) {
             findings.keySet().removeIf(backup -> backup.location().equals(location));
         }
         for (VerificationResult result : results) {

@@ -37,10 +37,8 @@ import java.util.stream.Stream;
  */
 public abstract class RestoreTask extends JobAttempt {
 
-    public static final String TYPE = "restore";
-
     public static final JobType<RestoreId> JOB = new JobType<>(
-            TYPE,
+            "restore",
             "restore",
             JobType.Start.AT_ONCE,
             RestoreId.class,

@@ -45,9 +45,8 @@ import java.util.function.Consumer;
  */
 public final class TestRestoreTask extends StoredBackupTask {
 
-    public static final String TYPE = "prove";
-
-    public static final JobType<StoredBackupTaskPayload> JOB = type(TYPE, "test restore", JobType.Start.AFTER_SIDECAR);
+    public static final JobType<StoredBackupTaskPayload> JOB =
+            type("prove", "test restore", JobType.Start.AFTER_SIDECAR);
 
     public static final String BY_RESTORE = "restore";
     public static final String BY_READING = "reading";

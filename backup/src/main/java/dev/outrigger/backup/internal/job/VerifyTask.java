@@ -28,15 +28,11 @@ import java.util.function.Consumer;
 public final class VerifyTask extends StoredBackupTask {
 
     /** The type of the tasks that verify one backup. If the request names none, that is the newest good one. */
-    public static final String TYPE = "verify";
-
-    public static final JobType<StoredBackupTaskPayload> JOB = type(TYPE, "verification", JobType.Start.AT_ONCE);
+    public static final JobType<StoredBackupTaskPayload> JOB = type("verify", "verification", JobType.Start.AT_ONCE);
 
     /** The type of the tasks that verify all backups. */
-    public static final String TYPE_OF_ALL = "scrub";
-
     public static final JobType<StoredBackupTaskPayload> JOB_OF_ALL =
-            type(TYPE_OF_ALL, "verification", JobType.Start.AFTER_SIDECAR);
+            type("scrub", "verification", JobType.Start.AFTER_SIDECAR);
 
     /** The result of a job is bounded. The log has the complete list. */
     private static final int MAX_FINDINGS = 200;

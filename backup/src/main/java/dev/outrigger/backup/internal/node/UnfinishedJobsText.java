@@ -58,7 +58,7 @@ public final class UnfinishedJobsText {
     }
 
     private static String name(Task job, TaskQueue queue) {
-        if (job.type().equals(BackupScheduler.TYPE)) {
+        if (job.type().equals(BackupScheduler.JOB.name())) {
             return "next "
                     + ScheduledJob.of(job).map(next -> next.kind().noun()).orElse("scheduled job");
         }

@@ -226,11 +226,6 @@ public final class TaskQueue implements AutoCloseable {
         return index.newestFirst();
     }
 
-    /** Returns all tasks of one type, the newest first. Takes no lock. */
-    public Stream<Task> tasks(String type) {
-        return tasks().stream().filter(task -> task.type().equals(type)).map(workers::withProgress);
-    }
-
     /** Returns the jobs of one type whose payload is readable, the newest first. Takes no lock. */
     public Stream<Task> tasks(JobType<?> type) {
         return tasks().stream().filter(type::matches).map(workers::withProgress);

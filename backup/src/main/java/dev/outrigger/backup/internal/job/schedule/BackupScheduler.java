@@ -44,10 +44,8 @@ import java.util.stream.Stream;
  */
 public final class BackupScheduler implements TaskHandler {
 
-    public static final String TYPE = "schedule";
-
     public static final JobType<PlannedRun> JOB = new JobType<>(
-            TYPE,
+            "schedule",
             "schedule",
             JobType.Start.AFTER_SIDECAR,
             PlannedRun.class,
@@ -131,11 +129,12 @@ public final class BackupScheduler implements TaskHandler {
 
     /** Returns the saved text with which a retried job begins. That of a backup or a run of the schedule only says that it is retried. */
     public static Optional<String> savedOnRetry(Task job) {
-        return switch (job.type()) {
-            case TYPE, BackupTask.TYPE -> Optional.of("{}");
-            case VerifyTask.TYPE_OF_ALL -> Optional.empty(); // It begins anew.
-            default -> job.saved();
-        };
+        if (JOB.matches(job) || BackupTask.JOB.matches(job)) {
+            return Optional.of("{}");
+        }
+        return VerifyTask.JOB_OF_ALL.matches(job)
+                ? Optional.empty()
+                : job.saved(); // A verification of all begins anew.
     }
 
     /** Tells whether an operator has retried a task of the schedule. Otherwise such a task saves only the id of its backup. */
@@ -190,7 +189,7 @@ public final class BackupScheduler implements TaskHandler {
             if (job.kind().makesBackup()) {
                 submitBackup(context, job);
             } else {
-                submitOnce(job.kind().label(), job.location());
+                submitOnce(job.kind().type(), job.location());
             }
         }
         return TaskResult.none();
@@ -233,7 +232,7 @@ public final class BackupScheduler implements TaskHandler {
 
     /** Tells whether a planned time has had its job. A clock that was briefly far behind passes that time again, which is no missed run. */
     private boolean hasSubmitted(ScheduledJob job, Schedule schedule, Instant planned) {
-        return queue.tasks(TYPE)
+        return queue.tasks(JOB)
                 .filter(task -> task.saved().isPresent() && !isRetriedRun(task))
                 .flatMap(task -> PlannedRun.of(task)
                         .filter(run -> run.job().equals(job))
@@ -259,7 +258,7 @@ public final class BackupScheduler implements TaskHandler {
             return Optional.empty();
         }
         Optional<String> id = Optional.of(BackupTask.JOB.inputOf(backup).id().value());
-        return queue.tasks(TYPE)
+        return queue.tasks(JOB)
                 .filter(task -> task.saved().equals(id))
                 .findFirst()
                 .flatMap(PlannedRun::of)
@@ -308,11 +307,10 @@ public final class BackupScheduler implements TaskHandler {
         return id.value().startsWith(BackupId.SCHEDULED_PREFIX);
     }
 
-    private void submitOnce(String type, Location location) {
-        String request = new StoredBackupTaskPayload.All(location, false).encode();
-        if (queue.tasks(type)
-                .noneMatch(task -> !task.state().isFinal() && task.payload().equals(request))) {
-            queue.enqueue(TaskRequest.of(type, request));
+    private void submitOnce(JobType<?> type, Location location) {
+        StoredBackupTaskPayload request = new StoredBackupTaskPayload.All(location, false);
+        if (queue.tasks(type).noneMatch(task -> !task.state().isFinal() && request.equals(type.inputOf(task)))) {
+            queue.enqueue(TaskRequest.of(type.name(), request.encode()));
         }
     }
 }

@@ -100,11 +100,11 @@ final class RunPlanner {
 
     /** @param skipsCanceled whether to skip the planned time of a canceled run; false after a pause, so that the run is planned again */
     private void planIfMissing(ScheduledJob job, JobTimetable timing, boolean skipsCanceled) {
-        if (queue.tasks(BackupScheduler.TYPE).anyMatch(task -> !task.state().isFinal() && isOf(job, task))) {
+        if (queue.tasks(BackupScheduler.JOB).anyMatch(task -> !task.state().isFinal() && isOf(job, task))) {
             return;
         }
         Instant now = queue.now();
-        Optional<PlannedRun> last = queue.tasks(BackupScheduler.TYPE)
+        Optional<PlannedRun> last = queue.tasks(BackupScheduler.JOB)
                 .filter(task -> isOf(job, task))
                 .findFirst()
                 .flatMap(PlannedRun::of)
@@ -164,7 +164,7 @@ final class RunPlanner {
         Schedule schedule = timing.schedule();
         // A run that has just begun has not recorded the next one yet.
         Optional<Task> recorded = waiting(job)
-                .or(() -> queue.tasks(BackupScheduler.TYPE)
+                .or(() -> queue.tasks(BackupScheduler.JOB)
                         .filter(task -> !task.state().isFinal() && isOf(job, task))
                         .findFirst());
         return recorded.stream().flatMap(task -> {
@@ -181,7 +181,7 @@ final class RunPlanner {
 
     /** Leaves out the tasks that have begun, and wait for their next attempt. */
     private Stream<Task> waiting() {
-        return queue.tasks(BackupScheduler.TYPE)
+        return queue.tasks(BackupScheduler.JOB)
                 .filter(task -> task.state() == TaskState.PENDING
                         && task.fencingToken() == 0
                         && task.saved().isEmpty());

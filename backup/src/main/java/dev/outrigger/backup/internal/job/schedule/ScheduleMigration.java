@@ -50,7 +50,7 @@ public final class ScheduleMigration {
     /** Returns the payload of any job in today's layout. Up to 0.3.0, that of a {@link PlannedRun} was only the text of its job. */
     public String payload(Task stored) {
         return ScheduledJob.decode(stored.payload())
-                .filter(any -> stored.type().equals(BackupScheduler.TYPE))
+                .filter(any -> stored.type().equals(BackupScheduler.JOB.name()))
                 .map(job -> run(job, stored.createdAt(), stored.request().due().orElse(stored.createdAt())))
                 .map(PlannedRun::encode)
                 .orElse(stored.payload());

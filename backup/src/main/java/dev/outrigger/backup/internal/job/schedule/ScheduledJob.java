@@ -53,6 +53,10 @@ public record ScheduledJob(Kind kind, Location location) {
             this.type = type;
         }
 
+        JobType<?> type() {
+            return type;
+        }
+
         /** Tells whether the job runs at regular intervals. */
         boolean isRecurring() {
             return this != REPAIR;

@@ -105,13 +105,13 @@ public final class CatalogRoutes {
                 Route.writing(Method.POST, all + "/{id}/verify")
                         .summary("Verifies all files of a backup")
                         .describedBy(CatalogOpenApi.VERIFY)
-                        .handledBy(ErrorMapping.wrap(request ->
-                                routes.submit(VerifyTask.TYPE, request, CatalogOpenApi.VERIFY, storedBackups::verify))),
+                        .handledBy(ErrorMapping.wrap(request -> routes.submit(
+                                VerifyTask.JOB.name(), request, CatalogOpenApi.VERIFY, storedBackups::verify))),
                 Route.writing(Method.POST, all + "/{id}/prove")
                         .summary("Runs a test restore of a backup")
                         .describedBy(CatalogOpenApi.TEST_RESTORE)
                         .handledBy(ErrorMapping.wrap(request -> routes.submit(
-                                TestRestoreTask.TYPE,
+                                TestRestoreTask.JOB.name(),
                                 request,
                                 CatalogOpenApi.TEST_RESTORE,
                                 storedBackups::testRestore))),

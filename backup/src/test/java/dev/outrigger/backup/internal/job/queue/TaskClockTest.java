@@ -49,7 +49,7 @@ class TaskClockTest {
         clock.jump(Duration.ofDays(-1));
         ManualTaskQueue next = manual.reopen(builder -> builder);
         Task later = next.enqueue("note", "later");
-        assertThat(next.queue().tasks("note")).containsExactly(later, earlier);
+        assertThat(next.queue().tasks()).containsExactly(later, earlier);
     }
 
     @Test
