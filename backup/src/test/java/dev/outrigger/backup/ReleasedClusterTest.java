@@ -3,6 +3,7 @@ package dev.outrigger.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.ReleasedSample;
 import dev.outrigger.testing.Releases;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster continues what a release had begun. {@link ClusterSampleWriter} of that release has written the samples. */
 @Tag("integration")
@@ -106,6 +109,42 @@ class ReleasedClusterTest {
                 .hasSize(2);
         cluster.node("n1").post("/restore", TestNode.backupRequest("tuesday", "\"restore_mode\":\"overwrite\""));
         assertRestored();
+    }
+
+    /** The backup of 0.5.0 has no claim, and would be discarded if it ran before the migration has written one. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aPlanStoreThatFailsPostponesTheMigrationAndTheJobsButNotTheStart(int survivedWrites) throws Exception {
+        load(
+                archives().stream()
+                        .filter(path -> path.toString().contains("517cd32f"))
+                        .findFirst()
+                        .orElseThrow(),
+                "backup");
+        AtomicInteger writes = new AtomicInteger();
+        cluster.plans.setListener(new StepListener() {
+            @Override
+            public void before(String step) throws IOException {
+                if (step.equals("write plan") && writes.getAndIncrement() >= survivedWrites) {
+                    throw new IOException("no majority");
+                }
+            }
+        });
+        TestCluster.Node coordinator = cluster.node("n1").start();
+        assertThat(coordinator.post("/backup?wait=0", TestNode.backupRequest("early")))
+                .startsWith("503 ");
+        assertThat(coordinator.sidecar.gates)
+                .filteredOn(gate -> gate.name().equals("backup-jobs"))
+                .singleElement()
+                .matches(ReadinessGate::isOpen);
+
+        cluster.plans.setListener(StepListener.NONE);
+        cluster.node("n2").start();
+        cluster.node("n3").start();
+        coordinator.sidecar.checks.get("backup-state").check();
+
+        awaitNewestJob("backup");
+        assertTwoBackupsOfOneSeries();
     }
 
     @ParameterizedTest(name = "{1} of {0}")

@@ -38,7 +38,6 @@ final class RestoreProgress {
         Position position = positions.computeIfAbsent(plan.restore(), any -> new Position(plan));
         long steps =
                 plan.tables().stream().mapToLong(table -> steps(plan, table)).sum();
-        // An earlier version drops the heartbeats, so they may decrease.
         position.advanceIf(steps > position.steps || plan.heartbeats() != position.plan.heartbeats());
         position.steps = Math.max(steps, position.steps);
         position.plan = plan;

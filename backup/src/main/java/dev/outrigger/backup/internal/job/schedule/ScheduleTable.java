@@ -118,7 +118,9 @@ public final class ScheduleTable implements TaskDigest {
             created = Collections.max(List.of(created, job.createdAt()));
             ends.put(job, Collections.max(List.of(created, job.finishedAt().orElse(created))));
         }
-        return ordered.stream().sorted(Comparator.comparing(ends::get)).toList();
+        return ordered.stream()
+                .sorted(Comparator.comparing(job -> ends.getOrDefault(job, Instant.MIN)))
+                .toList();
     }
 
     @Override

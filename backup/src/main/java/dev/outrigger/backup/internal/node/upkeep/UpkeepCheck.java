@@ -26,8 +26,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * The check {@code backup-upkeep}: fails while there is an {@link UpkeepProblem} at a location with a policy, or a leftover. Not critical, since the node serves its
- * data all the same. It stores nothing: the location and the table of schedules tell it everything again after a restart. Safe for use by many threads.
+ * The check {@code backup-upkeep}: fails while there is an {@link UpkeepProblem} at a location with a policy, or a leftover. Not critical, since the
+ * node serves its data all the same. It stores nothing: the location and the table of schedules tell it everything again after a restart.
+ * Safe for use by many threads.
  */
 public final class UpkeepCheck implements HealthCheck {
 

@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The part of the migration of a state directory that reads the {@link LineageState} of any release. Up to 0.7.0, version 1 of the {@link LineageFile} had only a part of it, and three more files
- * had the rest. Each of the four may be missing.
+ * The part of the migration of a state directory that reads the {@link LineageState} of any release. Up to 0.7.0, version 1 of the
+ * {@link LineageFile} had only a part of it, and three more files had the rest. Each of the four may be missing.
  */
 public record LineageMigration(Path directory) {
 

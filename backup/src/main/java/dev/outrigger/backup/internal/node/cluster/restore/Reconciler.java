@@ -229,7 +229,7 @@ public final class Reconciler {
     }
 
     private void advance(RestorePlan plan, List<RestorePlan> all) throws IOException {
-        // Before the download, since a member of an earlier version sets a table live as soon as all have staged it.
+        // Before the download, so that no table is staged while a backup holds the restore back.
         boolean isAdmitted = node.admit(plan);
         for (PlannedTable table : plan.tables()) {
             Staging key = new Staging(plan.restore(), table.target());
@@ -317,7 +317,6 @@ public final class Reconciler {
         }
     }
 
-    /** Compares at each call, because a member of an earlier version drops the obstacles when it writes the plan. */
     private void reportObstacle(RestorePlan plan) throws IOException {
         Optional<String> obstacle = workers.obstacle(plan.restore());
         // A member that has given up meets its error no more, but the operator must still learn of it.
