@@ -21,9 +21,12 @@ import dev.outrigger.backup.internal.job.VerifyTask;
 import dev.outrigger.backup.internal.job.WaitingBackupSnapshots;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.job.metrics.TaskMetrics;
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.JobHandler;
 import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.job.schedule.LatestBackupCheck;
@@ -72,12 +75,9 @@ import dev.outrigger.ops.Registrar;
 import dev.outrigger.ops.internal.BackupSettings;
 import dev.outrigger.ops.internal.LibraryContext;
 import dev.outrigger.ops.internal.LibraryRegistrar;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
-import dev.outrigger.task.TaskState;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -223,7 +223,7 @@ public final class Backups implements Extension, AutoCloseable {
         this.sidecarWait = new SidecarStartWait(queue, jobTypes());
         addTaskTypes(settings.taskOptions, settings.keys.clearAllowed());
         topology.open(settings.taskOptions);
-        settings.hostTasks.forEach((type, task) -> queue.addType(type, task.options(), task.handler()));
+        settings.hostTasks.forEach((type, task) -> queue.addType(type, task.options(), task.handler()::run));
         this.restoreWait =
                 new RestoreWait(settings.waitMode(), services.replacement(), search, policies.restrictions());
         updateWait(); // After the topology has learned what the backup tool has restored.
@@ -268,7 +268,7 @@ public final class Backups implements Extension, AutoCloseable {
         return stateCheck.check();
     }
 
-    Collection<Task> jobs() {
+    Collection<Job> jobs() {
         return queue.tasks();
     }
 
@@ -300,7 +300,7 @@ public final class Backups implements Extension, AutoCloseable {
     }
 
     private void addTaskTypes(TaskOptions options, boolean clearAllowed) {
-        TaskHandler backup = task -> new BackupTask(
+        JobHandler backup = task -> new BackupTask(
                         services,
                         new TaskJobControl(task, topology.backupTransfers()),
                         topology.tableWriter(),
@@ -309,7 +309,7 @@ public final class Backups implements Extension, AutoCloseable {
                         guard(clearAllowed),
                         scheduler.whyLate(task.task()))
                 .run();
-        TaskHandler verify = task -> new VerifyTask(services, task, scheduler::scheduleRepair).run();
+        JobHandler verify = task -> new VerifyTask(services, task, scheduler::scheduleRepair).run();
         queue.addType(BackupTask.JOB, options.withCleanupOnCancel(), backup);
         queue.addType(VerifyTask.JOB, options, verify);
         queue.addType(VerifyTask.JOB_OF_ALL, options, verify);
@@ -461,7 +461,7 @@ public final class Backups implements Extension, AutoCloseable {
     private AllLocationsListing.Node node() {
         Stream<Instant> byJobs = queue.tasks(RestoreTask.JOB)
                 .filter(job -> job.state() == TaskState.COMPLETED)
-                .map(Task::updatedAt);
+                .map(Job::updatedAt);
         Optional<Instant> restoredAt = Stream.concat(byJobs, services.toolRestores().learnedAt().stream())
                 .max(Comparator.naturalOrder());
         return new AllLocationsListing.Node(

@@ -102,7 +102,7 @@ class BackupsBuilderTest {
         try (TestNode node = new TestNode(
                         directory.resolve("node"),
                         builder -> builder.task("compact", TaskOptions.defaults(), context -> {
-                            payloads.add(context.task().request().payload());
+                            payloads.add(context.task().payload());
                             return TaskResult.none();
                         }))
                 .start()) {

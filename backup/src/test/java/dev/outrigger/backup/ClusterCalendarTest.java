@@ -6,10 +6,10 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.settings.Settings;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,14 +43,14 @@ class ClusterCalendarTest {
         cluster.close();
     }
 
-    private List<Task> jobs() {
+    private List<Job> jobs() {
         return cluster.nodes.values().stream()
                 .filter(node -> node.reachable)
                 .flatMap(node -> node.backups.jobs().stream())
                 .toList();
     }
 
-    private List<Task> jobs(String type, TaskState state) {
+    private List<Job> jobs(String type, TaskState state) {
         return jobs().stream()
                 .filter(job -> job.type().equals(type) && job.state() == state)
                 .toList();
@@ -62,7 +62,7 @@ class ClusterCalendarTest {
                 .filter(node -> node.reachable)
                 .forEach(node -> node.post("/gc?dry_run=true", "{\"location\":\"s3://bucket/nothing\"}"));
         Operator.soon().until(() -> {
-            List<Task> jobs = jobs();
+            List<Job> jobs = jobs();
             return jobs.stream()
                             .allMatch(job -> job.state().isFinal() || job.due().isAfter(cluster.clock.instant()))
                     && jobs.equals(jobs());

@@ -5,13 +5,13 @@ import static dev.outrigger.backup.TestNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.json.JsonObject;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
@@ -103,12 +103,12 @@ record Operator(TestNode node, String location) {
     void awaitIdle() {
         // The list is no snapshot: a job may add another one and end while it is made.
         soon().until(() -> {
-            List<Task> jobs = List.copyOf(node.backups.jobs());
+            List<Job> jobs = List.copyOf(node.backups.jobs());
             return jobs.stream().allMatch(this::isIdle) && jobs.equals(List.copyOf(node.backups.jobs()));
         });
     }
 
-    private boolean isIdle(Task job) {
+    private boolean isIdle(Job job) {
         return job.state().isFinal()
                 || (job.state() == TaskState.PENDING && job.due().isAfter(node.clock.instant()));
     }

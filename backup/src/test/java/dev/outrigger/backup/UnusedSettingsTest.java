@@ -9,17 +9,17 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.settings.Settings;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -270,7 +270,7 @@ class UnusedSettingsTest {
                         .anyMatch(job -> job.id().equals(id) && job.state() == TaskState.COMPLETED));
     }
 
-    private List<Task> waitingCleanups() {
+    private List<Job> waitingCleanups() {
         return node.backups.jobs().stream()
                 .filter(job -> job.type().equals("gc") && job.state() == TaskState.PENDING)
                 .toList();

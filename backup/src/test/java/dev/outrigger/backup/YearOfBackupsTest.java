@@ -3,8 +3,8 @@ package dev.outrigger.backup;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

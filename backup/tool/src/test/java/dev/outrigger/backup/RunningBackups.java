@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.context.OutageTracker;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.store.AllowedLocations;
 import dev.outrigger.backup.store.FileLocation;
 import dev.outrigger.backup.store.Location;
@@ -18,7 +19,6 @@ import dev.outrigger.http.Method;
 import dev.outrigger.http.Response;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
-import dev.outrigger.task.Task;
 import dev.outrigger.testing.ManualClock;
 import dev.outrigger.testing.Timeouts;
 import java.io.IOException;
@@ -95,11 +95,11 @@ public final class RunningBackups {
         return sidecar.gates.stream().anyMatch(gate -> gate.name().equals("backup-wait-for-restore") && !gate.isOpen());
     }
 
-    public List<Task> jobs() {
+    public List<Job> jobs() {
         return List.copyOf(backups.jobs());
     }
 
-    public boolean isStalled(Task job) {
+    public boolean isStalled(Job job) {
         return backups.queue().isStalled(job);
     }
 

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.job;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.internal.job.BackupClaim.State;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.RestoreFence;
@@ -10,7 +11,6 @@ import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.SwitchAdvice;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import java.io.IOException;
 import java.util.List;
@@ -142,7 +142,7 @@ final class BackupClaimFence implements RestoreFence {
     }
 
     private Optional<TaskId> localJob(RestorePlan plan) {
-        return RestoreTask.jobs(queue, plan.restore()).stream().findFirst().map(Task::id);
+        return RestoreTask.jobs(queue, plan.restore()).stream().findFirst().map(Job::id);
     }
 
     private String describe(RestorePlan plan) {

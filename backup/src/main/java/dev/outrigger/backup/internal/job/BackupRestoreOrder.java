@@ -1,7 +1,9 @@
 package dev.outrigger.backup.internal.job;
 
 import dev.outrigger.backup.internal.job.BackupClaim.State;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.job.queue.UnknownTaskException;
 import dev.outrigger.backup.internal.job.result.BackupResult;
@@ -15,9 +17,7 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,7 @@ public final class BackupRestoreOrder {
     }
 
     /** Returns the backup jobs of this node that have not ended. */
-    public Stream<Task> unfinishedBackups() {
+    public Stream<Job> unfinishedBackups() {
         return queue.tasks(BackupTask.JOB).filter(job -> !job.state().isFinal());
     }
 
@@ -79,7 +79,7 @@ public final class BackupRestoreOrder {
      * @return whether the revocation is stored. If not, it still applies in this process, which stores it before a backup reads a table
      */
     public boolean tablesReplacedFor(Predicate<TaskId> isEarlier) {
-        unfinishedBackups().map(Task::id).filter(isEarlier).forEach(revoked::add);
+        unfinishedBackups().map(Job::id).filter(isEarlier).forEach(revoked::add);
         return revoked.isEmpty() || tryUpdate();
     }
 
@@ -98,9 +98,9 @@ public final class BackupRestoreOrder {
     public void update() throws IOException {
         List<BackupClaim> found = claims.list();
         Set<TaskId> claimed = found.stream().map(BackupClaim::job).collect(Collectors.toSet());
-        List<Task> unclaimed =
+        List<Job> unclaimed =
                 unfinishedBackups().filter(job -> !claimed.contains(job.id())).toList();
-        for (Task job : unclaimed) {
+        for (Job job : unclaimed) {
             claim(job);
         }
         List<BackupClaim> own = (unclaimed.isEmpty() ? found : claims.list())
@@ -114,7 +114,7 @@ public final class BackupRestoreOrder {
 
     private void update(BackupClaim claim, List<RestorePlan> restores) throws IOException {
         noteSeen(claim.job(), restores);
-        Optional<Task> job = queue.find(claim.job());
+        Optional<Job> job = queue.find(claim.job());
         if (job.isEmpty() || job.get().state().isFinal()) {
             if (job.isPresent() && !isRevoked(claim.job()) && !job.get().cancelRequested()) {
                 Predicate<TableName> failed = BackupResult.read(job.get().result())
@@ -155,7 +155,7 @@ public final class BackupRestoreOrder {
     }
 
     /** Returns the claim of a backup that has not begun, and follows no restore. */
-    public BackupClaim newClaim(Task job) {
+    public BackupClaim newClaim(Job job) {
         BackupRequest request = BackupTask.JOB.inputOf(job);
         return new BackupClaim(
                 job.id(),
@@ -168,7 +168,7 @@ public final class BackupRestoreOrder {
                 State.QUEUED);
     }
 
-    private void claim(Task job) throws IOException {
+    private void claim(Job job) throws IOException {
         if (claims.create(newClaim(job).behind(BackupClaim.ids(restores())))) {
             // A restore that has come meanwhile may have missed the claim.
             Set<RestoreId> earlier = noteSeen(job.id(), restores());
@@ -225,7 +225,7 @@ public final class BackupRestoreOrder {
     }
 
     private boolean hasEnded(RestorePlan plan) {
-        List<Task> jobs = RestoreTask.jobs(queue, plan.restore());
+        List<Job> jobs = RestoreTask.jobs(queue, plan.restore());
         return !jobs.isEmpty() && jobs.stream().allMatch(job -> job.state().isFinal());
     }
 
@@ -287,7 +287,7 @@ public final class BackupRestoreOrder {
         return !isStalled && plan.isDone(any -> true) && queued.mayBeChangedBy(plan);
     }
 
-    private static boolean isBehindRestore(Task backup) {
+    private static boolean isBehindRestore(Job backup) {
         return BackupTask.JOB.inputOf(backup).isBehindRestore();
     }
 

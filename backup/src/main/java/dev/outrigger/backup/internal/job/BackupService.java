@@ -8,6 +8,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.host.TableLayout;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.BackupRequest.Requester;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
@@ -18,7 +19,6 @@ import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskRequest;
 import java.io.IOException;
 import java.util.List;
@@ -56,7 +56,7 @@ public final class BackupService {
      * @throws RejectedRequestException if the location is not allowed, the store is not suitable, the id is in use, or a table does not exist
      * @throws IOException if the store fails
      */
-    public Task submit(BackupId id, Location location, List<TableName> tables, Optional<RuleName> rule)
+    public Job submit(BackupId id, Location location, List<TableName> tables, Optional<RuleName> rule)
             throws IOException, RejectedRequestException {
         BackupId unused = services.repositories().ask(location, repository -> {
             requireOutsideTables(location);
@@ -75,7 +75,7 @@ public final class BackupService {
         }
         requireTables(tables);
         services.order().update(); // Refuses the request if no other member could learn of the backup.
-        Task job = enqueue(request);
+        Job job = enqueue(request);
         try {
             services.order().update(); // Before the response, so that a later restore waits on any member.
         } catch (IOException | RuntimeException e) {
@@ -122,7 +122,7 @@ public final class BackupService {
                 requester);
     }
 
-    private Task enqueue(BackupRequest request) {
+    private Job enqueue(BackupRequest request) {
         return services.queue().enqueue(BackupTask.JOB.request(request));
     }
 

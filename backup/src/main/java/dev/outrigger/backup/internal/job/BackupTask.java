@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.JobErrors;
 import dev.outrigger.backup.internal.job.queue.JobSubject;
 import dev.outrigger.backup.internal.job.queue.JobSubject.Role;
@@ -26,7 +27,6 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskResult;
 import java.io.IOException;
@@ -87,7 +87,7 @@ public final class BackupTask extends JobAttempt {
     }
 
     /** Returns the location of a job of this type; empty for other jobs. */
-    public static Optional<Location> locationOf(Task job) {
+    public static Optional<Location> locationOf(Job job) {
         return JOB.findInput(job).map(BackupRequest::location);
     }
 

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
+import dev.outrigger.backup.internal.job.queue.JobContext;
 import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.operation.deletion.BackupExpiration;
@@ -18,7 +19,6 @@ import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.store.StoreCaveat;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskResult;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,7 +43,7 @@ public final class CleanupTask extends StoredBackupTask {
 
     private final StoredBackupService storedBackups;
 
-    public CleanupTask(JobServices services, TaskContext task, StoredBackupService storedBackups) {
+    public CleanupTask(JobServices services, JobContext task, StoredBackupService storedBackups) {
         super(services, task);
         this.storedBackups = storedBackups;
     }

@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
@@ -12,7 +13,6 @@ import dev.outrigger.backup.internal.repository.VerificationRecords;
 import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -51,7 +51,7 @@ public final class DamageRecordMigration {
     /** Reads the results of verifications. Called before any location is opened. */
     public void readHistory(TaskQueue queue) {
         Stream.concat(queue.tasks(VerifyTask.JOB), queue.tasks(VerifyTask.JOB_OF_ALL))
-                .sorted(Comparator.comparing(Task::updatedAt))
+                .sorted(Comparator.comparing(Job::updatedAt))
                 .forEach(job -> {
                     try {
                         unstoredResults(job).ifPresent(results -> add(job, results));
@@ -62,7 +62,7 @@ public final class DamageRecordMigration {
     }
 
     /** Reads the findings of a job from a release that did not store them at the location; empty for all other jobs. */
-    private static Optional<List<VerificationResult>> unstoredResults(Task job) {
+    private static Optional<List<VerificationResult>> unstoredResults(Job job) {
         return job.result()
                 .object()
                 .filter(json -> json.optionalBoolean("stored").isEmpty())
@@ -72,7 +72,7 @@ public final class DamageRecordMigration {
                         .toList());
     }
 
-    private void add(Task job, List<VerificationResult> results) {
+    private void add(Job job, List<VerificationResult> results) {
         Location location =
                 job.input(StoredBackupTaskPayload.class).orElseThrow().location();
         if (VerifyTask.JOB_OF_ALL.matches(job)) {

@@ -7,6 +7,8 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.job.queue.JobContext;
+import dev.outrigger.backup.internal.job.queue.JobHandler;
 import dev.outrigger.backup.internal.job.queue.JobSubject;
 import dev.outrigger.backup.internal.job.queue.JobSubject.Role;
 import dev.outrigger.backup.internal.job.queue.JobType;
@@ -18,9 +20,7 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
-import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
 import java.io.IOException;
@@ -30,7 +30,7 @@ import java.util.List;
  * Declares that tables were dropped on purpose, so that their last copies do not have to stay. An operator asks for it by a request, and the
  * host by a task. Safe for use by many threads.
  */
-public final class DroppedTableService implements TaskHandler {
+public final class DroppedTableService implements JobHandler {
 
     /** Declares a table of this node dropped. */
     public static final JobType<Dropped> JOB = new JobType<>(
@@ -134,7 +134,7 @@ public final class DroppedTableService implements TaskHandler {
     }
 
     @Override
-    public TaskResult run(TaskContext task) throws IOException, TaskFailure {
+    public TaskResult run(JobContext task) throws IOException, TaskFailure {
         Dropped request = JOB.inputOf(task.task());
         TableName table = request.table();
         try (BackupRepository repository = services.repositories().open(request.location())) {

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.job.result.RestoreResult;
 import dev.outrigger.backup.internal.job.result.TableResults;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -70,11 +70,11 @@ public final class PartialRestoreStatus {
 
     private Optional<Notice> ofJobs() {
         Instant oldest = clock.instant().minus(MAX_AGE);
-        List<Task> restores = queue.tasks(RestoreTask.JOB)
+        List<Job> restores = queue.tasks(RestoreTask.JOB)
                 .filter(job ->
                         job.state() == TaskState.COMPLETED && job.updatedAt().isAfter(oldest))
                 .toList();
-        List<TaskId> ids = restores.stream().map(Task::id).toList();
+        List<TaskId> ids = restores.stream().map(Job::id).toList();
         Known last = known;
         if (!last.jobs().equals(ids)) {
             last = new Known(ids, find(restores));
@@ -83,9 +83,9 @@ public final class PartialRestoreStatus {
         return last.notice();
     }
 
-    private static Optional<Notice> find(List<Task> newestFirst) {
+    private static Optional<Notice> find(List<Job> newestFirst) {
         Set<String> restored = new HashSet<>();
-        for (Task job : newestFirst) {
+        for (Job job : newestFirst) {
             List<TableResults.Table> tables = tablesOf(job);
             List<String> missing = namesOf(tables, "failed").stream()
                     .filter(name -> !restored.contains(name))
@@ -98,7 +98,7 @@ public final class PartialRestoreStatus {
         return Optional.empty();
     }
 
-    private static List<TableResults.Table> tablesOf(Task job) {
+    private static List<TableResults.Table> tablesOf(Job job) {
         try {
             return RestoreResult.read(job.result())
                     .map(result -> result.tables().listed())

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
@@ -14,7 +15,6 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.TimedStoreCalls;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Duration;
@@ -46,7 +46,7 @@ public final class RestoreService {
     public interface Coordinator extends RestorePlanner.LocalShards {
 
         /** Stores a plan, and returns the job that runs or follows it. */
-        Task submit(RestorePlan plan) throws IOException, RejectedRequestException;
+        Job submit(RestorePlan plan) throws IOException, RejectedRequestException;
 
         /** Says which members are stuck with other data than a restore has decided on, why, and what to do. Does not block. */
         default Optional<String> membersBehind() {
@@ -67,7 +67,7 @@ public final class RestoreService {
     public record CheckedRestore(RestorePreview preview, Optional<Duration> estimate, List<String> warnings) {}
 
     /** A submitted restore, with what it will do with each table. */
-    public record SubmittedRestore(Task job, List<TableRestoreOutcome> tables, List<String> warnings) {}
+    public record SubmittedRestore(Job job, List<TableRestoreOutcome> tables, List<String> warnings) {}
 
     private record Planned(RestorePlanner planner, RestorePlan plan, List<String> warnings) {}
 
@@ -162,7 +162,7 @@ public final class RestoreService {
                 .awaitedBy(plan)
                 .filter(claim -> services.queue()
                         .find(claim.job())
-                        .filter(Task::cancelRequested)
+                        .filter(Job::cancelRequested)
                         .isEmpty())
                 .map(claim -> RestoreTask.describeWait(claim, services.backup()));
     }
@@ -187,7 +187,7 @@ public final class RestoreService {
         if (!services.protection().isOwn(marker) || submitting.contains(restore) || isPlanned(restore)) {
             return false;
         }
-        List<Task> jobs = Stream.of(
+        List<Job> jobs = Stream.of(
                         RestoreTask.jobs(services.queue(), restore), TestRestoreTask.jobs(services.queue(), marker))
                 .flatMap(List::stream)
                 .toList();

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.JobErrors;
 import dev.outrigger.backup.internal.job.queue.JobSubject;
 import dev.outrigger.backup.internal.job.queue.JobSubject.Role;
@@ -20,7 +21,6 @@ import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.internal.operation.restore.TableState;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.text.Sentences;
@@ -69,12 +69,12 @@ public abstract class RestoreTask extends JobAttempt {
     }
 
     /** Records a job for a restore whose plan is stored. */
-    public static Task enqueue(TaskQueue queue, RestoreId restore) {
+    public static Job enqueue(TaskQueue queue, RestoreId restore) {
         return queue.enqueue(JOB.request(restore));
     }
 
     /** Returns the jobs of a restore, the newest first. */
-    public static List<Task> jobs(TaskQueue queue, RestoreId restore) {
+    public static List<Job> jobs(TaskQueue queue, RestoreId restore) {
         return queue.tasks(JOB).filter(job -> JOB.inputOf(job).equals(restore)).toList();
     }
 

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.job;
 
 import dev.outrigger.backup.internal.host.BackupWarning;
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.json.JsonFormatException;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskState;
 import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,15 +22,15 @@ public final class RestoreWarningStatus {
 
     static final int MAX_SHOWN = 3;
 
-    private final Supplier<Collection<Task>> jobs;
+    private final Supplier<Collection<Job>> jobs;
 
     /** The backups that {@link #warnings} is from. Guarded by this. */
-    private List<Task> known = List.of();
+    private List<Job> known = List.of();
 
     private volatile List<String> warnings = List.of();
 
     /** @param jobs returns all jobs of this node, the newest first */
-    public RestoreWarningStatus(Supplier<Collection<Task>> jobs) {
+    public RestoreWarningStatus(Supplier<Collection<Job>> jobs) {
         this.jobs = jobs;
     }
 
@@ -46,7 +46,7 @@ public final class RestoreWarningStatus {
     }
 
     private synchronized List<String> update() {
-        List<Task> backups = jobs.get().stream()
+        List<Job> backups = jobs.get().stream()
                 .filter(job -> BackupTask.JOB.matches(job) && job.state() == TaskState.COMPLETED)
                 .filter(job -> job.result().json().isPresent())
                 .toList();
@@ -58,10 +58,10 @@ public final class RestoreWarningStatus {
     }
 
     /** Collects warnings back to the last backup of all tables. Tables that only older backups contain no longer exist. */
-    private static List<String> collect(List<Task> newestFirst) {
+    private static List<String> collect(List<Job> newestFirst) {
         List<String> found = new ArrayList<>();
         Set<String> seenTables = new HashSet<>();
-        for (Task job : newestFirst) {
+        for (Job job : newestFirst) {
             try {
                 BackupResult result = BackupResult.read(job.result()).orElseThrow();
                 for (BackupWarning warning : result.warnings()) {

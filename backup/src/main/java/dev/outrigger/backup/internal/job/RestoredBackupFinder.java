@@ -3,15 +3,15 @@ package dev.outrigger.backup.internal.job;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.job.result.RestoreResult;
 import dev.outrigger.backup.internal.operation.create.BackupReference;
 import dev.outrigger.backup.internal.operation.create.ClearTextGuard;
 import dev.outrigger.backup.internal.operation.replacement.ReplacementSearch;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
@@ -26,14 +26,14 @@ public record RestoredBackupFinder(
     public static Optional<BackupReference> restored(TaskQueue queue) {
         Instant backedUp = queue.tasks(BackupTask.JOB)
                 .filter(job -> job.state() == TaskState.COMPLETED)
-                .map(Task::updatedAt)
+                .map(Job::updatedAt)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.MIN);
         // A saved result counts too, because the replacement notice ends before the job completes.
         return queue.tasks(RestoreTask.JOB)
                 .filter(job ->
                         job.state() != TaskState.FAILED && !job.updatedAt().isBefore(backedUp))
-                .sorted(Comparator.comparing(Task::updatedAt).reversed())
+                .sorted(Comparator.comparing(Job::updatedAt).reversed())
                 .flatMap(job -> RestoreResult.read(SavedAttemptData.resultOf(job)).stream())
                 .findFirst()
                 .flatMap(RestoreResult::backup);

@@ -2,14 +2,14 @@ package dev.outrigger.backup.internal.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.job.result.RestoreResult;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,7 +49,7 @@ public record SavedAttemptData(boolean isConflict, TaskResult result, List<Strin
     }
 
     /** Tells whether a new job has taken the place of a failed one, so that only the outcome of the new job counts. */
-    public static boolean hasBegunAgain(Task job) {
+    public static boolean hasBegunAgain(Job job) {
         return job.state() == TaskState.FAILED && job.saved().equals(Optional.of(begunAgain()));
     }
 
@@ -61,11 +61,11 @@ public record SavedAttemptData(boolean isConflict, TaskResult result, List<Strin
     }
 
     /** Returns the result of a job, or the one that it has saved: the queue stores a result only when a job completes. */
-    public static TaskResult resultOf(Task job) {
+    public static TaskResult resultOf(Job job) {
         return job.result().json().isPresent() ? job.result() : of(job).result();
     }
 
-    public static SavedAttemptData of(Task task) {
+    public static SavedAttemptData of(Job task) {
         try {
             return task.saved()
                     .map(saved ->

@@ -12,7 +12,9 @@ import dev.outrigger.backup.internal.job.StoredBackupTaskPayload.All;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload.One;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload.Selected;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload.Unfinished;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.JobType;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
@@ -34,9 +36,7 @@ import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -156,7 +156,7 @@ public final class StoredBackupService {
     }
 
     /** Submits a job that reads every byte of a backup. */
-    public Task verify(BackupId id, Location location) throws IOException, RejectedRequestException {
+    public Job verify(BackupId id, Location location) throws IOException, RejectedRequestException {
         Manifest backup = services.repositories()
                 .ask(location, repository -> repository.manifests().requireLatest(id));
         return submit(VerifyTask.JOB, new One(location, backup.id(), false));
@@ -167,7 +167,7 @@ public final class StoredBackupService {
      *
      * @throws RejectedRequestException with {@code NO_SPACE} if it would fail for lack of space, {@code UNUSABLE} if this node lacks the key
      */
-    public Task testRestore(BackupId id, Location location) throws Exception {
+    public Job testRestore(BackupId id, Location location) throws Exception {
         BackupId stored = services.repositories()
                 .checks()
                 .run(location, TimedStoreCalls.TIMEOUT, () -> requireProvable(id, location), () -> {});
@@ -183,7 +183,7 @@ public final class StoredBackupService {
         }
     }
 
-    private Task submit(JobType<StoredBackupTaskPayload> type, StoredBackupTaskPayload request) {
+    private Job submit(JobType<StoredBackupTaskPayload> type, StoredBackupTaskPayload request) {
         return services.queue().enqueue(type.request(request));
     }
 
@@ -193,7 +193,7 @@ public final class StoredBackupService {
      * @param last whether the backup is deleted even if it has the last good copy of a table
      * @param dryRun whether the job only counts the files
      */
-    public Task delete(BackupId id, Location location, boolean last, boolean dryRun)
+    public Job delete(BackupId id, Location location, boolean last, boolean dryRun)
             throws IOException, RejectedRequestException {
         return submit(CleanupTask.JOB, services.repositories().ask(location, repository -> {
             BackupId stored = repository.manifests().latest(id);
@@ -237,7 +237,7 @@ public final class StoredBackupService {
      * @param own whether the selection may name this node's own writer
      * @throws RejectedRequestException with {@code CONFLICT} if it names that writer and {@code own} is false
      */
-    public Task deleteSelected(BackupSelection selection, Location location, boolean own, boolean dryRun)
+    public Job deleteSelected(BackupSelection selection, Location location, boolean own, boolean dryRun)
             throws IOException, RejectedRequestException {
         return submit(CleanupTask.JOB, services.repositories().ask(location, repository -> {
             if (!own && selection.writer().equals(services.backup().writer())) {
@@ -253,7 +253,7 @@ public final class StoredBackupService {
     }
 
     /** Submits a job that removes the files of an unfinished backup whose writer is dead, for instance a writer on another node. */
-    public Task deleteUnfinished(BackupId id, Location location, boolean dryRun)
+    public Job deleteUnfinished(BackupId id, Location location, boolean dryRun)
             throws IOException, RejectedRequestException {
         return submit(CleanupTask.JOB, services.repositories().ask(location, repository -> {
             BackupId stored = repository.manifests().latest(id);
@@ -263,7 +263,7 @@ public final class StoredBackupService {
     }
 
     /** Submits a cleanup of a location that is below an allowed root. */
-    public Task cleanUp(Location location, boolean dryRun) throws IOException, RejectedRequestException {
+    public Job cleanUp(Location location, boolean dryRun) throws IOException, RejectedRequestException {
         services.repositories().ask(location, repository -> true);
         return submit(CleanupTask.JOB, new All(location, dryRun));
     }

@@ -3,11 +3,11 @@ package dev.outrigger.backup.internal.job;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.job.metrics.LocationSummary;
+import dev.outrigger.backup.internal.job.queue.JobContext;
 import dev.outrigger.backup.internal.job.queue.JobSubject;
 import dev.outrigger.backup.internal.job.queue.JobSubject.Role;
 import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskResult;
 import java.io.IOException;
 import java.util.Optional;
@@ -19,7 +19,7 @@ abstract class StoredBackupTask extends JobAttempt {
     final BackupContext context;
     final LocationSummary summary;
 
-    StoredBackupTask(JobServices services, TaskContext task) {
+    StoredBackupTask(JobServices services, JobContext task) {
         super(services, new TaskJobControl(task, TaskJobControl.Listener.NONE));
         this.request = task.task().input(StoredBackupTaskPayload.class).orElseThrow();
         this.context = services.backup();

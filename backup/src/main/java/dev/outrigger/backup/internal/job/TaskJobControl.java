@@ -8,12 +8,12 @@ import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
 import dev.outrigger.backup.internal.job.metrics.LocationSummary;
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.JobContext;
 import dev.outrigger.backup.internal.job.queue.TaskRunner;
 import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskStopException;
 import dev.outrigger.text.Sentences;
@@ -29,7 +29,7 @@ public final class TaskJobControl implements JobControl {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    private final TaskContext context;
+    private final JobContext context;
     private final StoreWaitTracker storeWaits = StoreWaitTracker.current();
     private final Listener listener;
     private final BooleanSupplier valid;
@@ -73,7 +73,7 @@ public final class TaskJobControl implements JobControl {
         default void progress(long doneBytes, long totalBytes) {}
     }
 
-    public TaskJobControl(TaskContext context, Listener listener) {
+    public TaskJobControl(JobContext context, Listener listener) {
         this(context, listener, () -> true);
     }
 
@@ -82,7 +82,7 @@ public final class TaskJobControl implements JobControl {
      *
      * @param valid tells whether the attempt may continue
      */
-    public TaskJobControl(TaskContext context, Listener listener, BooleanSupplier valid) {
+    public TaskJobControl(JobContext context, Listener listener, BooleanSupplier valid) {
         this.context = context;
         this.listener = listener;
         this.valid = valid;
@@ -131,7 +131,7 @@ public final class TaskJobControl implements JobControl {
     }
 
     /** Returns the task as it was when the attempt began. */
-    public Task task() {
+    public Job task() {
         return context.task();
     }
 

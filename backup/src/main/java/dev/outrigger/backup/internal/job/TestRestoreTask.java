@@ -11,6 +11,8 @@ import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.host.TableLayout;
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.JobContext;
 import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.operation.restore.BackupTable;
@@ -25,8 +27,6 @@ import dev.outrigger.backup.internal.repository.retention.WriterBackups;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskResult;
 import java.io.IOException;
 import java.time.Duration;
@@ -60,7 +60,7 @@ public final class TestRestoreTask extends StoredBackupTask {
     private Optional<BackupId> testedBackup = Optional.empty();
 
     /** @param repair called if the test restore finds new damage */
-    public TestRestoreTask(JobServices services, TaskContext task, TestRestore testRestore, Consumer<Location> repair) {
+    public TestRestoreTask(JobServices services, JobContext task, TestRestore testRestore, Consumer<Location> repair) {
         super(services, task);
         this.testRestore = testRestore;
         this.repair = repair;
@@ -89,7 +89,7 @@ public final class TestRestoreTask extends StoredBackupTask {
     }
 
     /** Returns the job that has written a marker, if it is a test restore. */
-    static List<Task> jobs(TaskQueue queue, BackupMarker marker) {
+    static List<Job> jobs(TaskQueue queue, BackupMarker marker) {
         return queue.tasks(JOB)
                 .filter(job -> marker.jobId().equals(Optional.of(job.id().value())))
                 .toList();

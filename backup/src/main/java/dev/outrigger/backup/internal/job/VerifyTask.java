@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
+import dev.outrigger.backup.internal.job.queue.JobContext;
 import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
 import dev.outrigger.backup.internal.operation.verify.VerificationRecorder;
@@ -13,7 +14,6 @@ import dev.outrigger.backup.internal.repository.VerificationResult;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
@@ -46,7 +46,7 @@ public final class VerifyTask extends StoredBackupTask {
     private final Consumer<Location> repair;
 
     /** @param repair called once at the end if there is new damage */
-    public VerifyTask(JobServices services, TaskContext task, Consumer<Location> repair) {
+    public VerifyTask(JobServices services, JobContext task, Consumer<Location> repair) {
         super(services, task);
         this.repair = repair;
     }

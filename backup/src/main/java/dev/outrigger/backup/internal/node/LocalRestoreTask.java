@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.job.BackupClaim;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreTask;
 import dev.outrigger.backup.internal.job.TaskJobControl;
+import dev.outrigger.backup.internal.job.queue.JobContext;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.SingleNodeRestore;
 import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
@@ -12,7 +13,6 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskResult;
 import java.io.IOException;
@@ -26,7 +26,7 @@ final class LocalRestoreTask extends RestoreTask {
 
     private final SingleNodeRestore job;
 
-    LocalRestoreTask(JobServices services, TaskContext task) {
+    LocalRestoreTask(JobServices services, JobContext task) {
         super(services, new TaskJobControl(task, new Transfers(services, JOB.inputOf(task.task()))));
         this.job = new SingleNodeRestore(services.restore(), restore, services.repositories(), this::warn, plan -> {
             services.replacement().restoring(plan);

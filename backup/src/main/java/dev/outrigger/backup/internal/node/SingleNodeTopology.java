@@ -11,6 +11,7 @@ import dev.outrigger.backup.internal.job.RestoreService;
 import dev.outrigger.backup.internal.job.RestoreTask;
 import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.operation.create.LocalTableWriter;
@@ -29,7 +30,6 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskOptions;
 import java.io.IOException;
 import java.util.HashSet;
@@ -103,7 +103,7 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
     }
 
     @Override
-    public Task submit(RestorePlan plan) throws IOException {
+    public Job submit(RestorePlan plan) throws IOException {
         services.toolRestores().save();
         services.filledTables().endStart(); // From now on, empty tables mean that the work of this restore is lost.
         try {
@@ -148,7 +148,7 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
         }
     }
 
-    private Stream<Task> unfinishedJobs() {
+    private Stream<Job> unfinishedJobs() {
         return services.queue()
                 .tasks(RestoreTask.JOB)
                 .filter(job -> !job.state().isFinal());
@@ -175,7 +175,7 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
                     .filter(job -> services.toolRestores().supersede(RestoreTask.JOB.inputOf(job)))
                     .forEach(job -> services.queue().cancel(job.id()));
             // A job that waits for another one is woken only in the process in which it began to wait.
-            List<Task> backups = services.order().unfinishedBackups().toList();
+            List<Job> backups = services.order().unfinishedBackups().toList();
             if (!backups.isEmpty() && unfinishedJobs().findAny().isPresent()) {
                 Stream.concat(unfinishedJobs(), backups.stream())
                         .forEach(job -> services.queue().resume(job.id()));
@@ -188,7 +188,7 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
     private void recover(RestorePlan plan) throws IOException {
         RestoreId restore = plan.restore();
         SingleNodeRestore job = new SingleNodeRestore(services.restore(), restore, services.repositories());
-        List<Task> tasks = RestoreTask.jobs(services.queue(), restore);
+        List<Job> tasks = RestoreTask.jobs(services.queue(), restore);
         if (tasks.isEmpty() || tasks.stream().anyMatch(SingleNodeTopology::willRunAgain)) {
             restoreGate.track(restore, job.missingTables(services.backup().source()));
             if (tasks.isEmpty()) {
@@ -213,7 +213,7 @@ public final class SingleNodeTopology implements Topology, RestoreService.Coordi
     }
 
     /** Tells whether the queue will run a job again. It does not run a job that has used all its attempts. */
-    private static boolean willRunAgain(Task job) {
+    private static boolean willRunAgain(Job job) {
         return switch (job.state()) {
             case PENDING -> true;
             case RUNNING -> job.attempts() < job.maxAttempts() || job.cancelRequested();

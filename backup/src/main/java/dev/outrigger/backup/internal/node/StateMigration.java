@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.job.BackupClaims;
 import dev.outrigger.backup.internal.job.BackupRestoreOrder;
 import dev.outrigger.backup.internal.job.DamageRecordMigration;
 import dev.outrigger.backup.internal.job.JobServices;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.schedule.ScheduleMigration;
 import dev.outrigger.backup.internal.job.schedule.ScheduleTable;
 import dev.outrigger.backup.internal.operation.replacement.LineageFile;
@@ -18,7 +19,6 @@ import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ public final class StateMigration {
     }
 
     /** Returns the payload of a stored job in today's layout. Its record gets that with its next change. */
-    String payload(Task stored) {
+    String payload(Job stored) {
         return schedules.payload(stored);
     }
 
@@ -92,7 +92,7 @@ public final class StateMigration {
             replaceFiles(lineage.oldFiles(), services.toolRestores()::save);
             replaceFiles(schedules.oldFiles(), table::store);
             BackupClaims claims = new BackupClaims(services.restore().plans());
-            for (Task job : services.order().unfinishedBackups().toList()) {
+            for (Job job : services.order().unfinishedBackups().toList()) {
                 claimIfBegun(job, services.order(), claims);
             }
             return true;
@@ -122,7 +122,7 @@ public final class StateMigration {
     }
 
     /** Releases before 0.6.0 have recorded neither who has requested a backup, nor its claim. Without a claim, its work so far would be discarded. */
-    private static void claimIfBegun(Task job, BackupRestoreOrder order, BackupClaims claims) throws IOException {
+    private static void claimIfBegun(Job job, BackupRestoreOrder order, BackupClaims claims) throws IOException {
         if (job.fencingToken() > 0
                 && !JsonReader.object(job.payload().getBytes(UTF_8)).has("scheduled")) {
             claims.create(order.newClaim(job));

@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreService;
 import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.job.schedule.ScheduleTable;
 import dev.outrigger.backup.internal.node.http.JobResponse;
@@ -16,7 +17,6 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.http.Route;
 import dev.outrigger.ops.SidecarContext;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskOptions;
 import java.util.List;
 import java.util.Optional;
@@ -73,7 +73,7 @@ public interface Topology {
     }
 
     /** Returns the location of a job that writes a backup, or this node's part of one; empty for other jobs. */
-    default Optional<Location> writesTo(Task job) {
+    default Optional<Location> writesTo(Job job) {
         return BackupTask.locationOf(job);
     }
 

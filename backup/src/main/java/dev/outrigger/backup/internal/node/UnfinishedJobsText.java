@@ -1,14 +1,14 @@
 package dev.outrigger.backup.internal.node;
 
 import dev.outrigger.backup.internal.context.ReadableUnits;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.JobSubject;
 import dev.outrigger.backup.internal.job.queue.TaskQuery;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskProgress;
-import dev.outrigger.task.TaskState;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -25,10 +25,10 @@ public final class UnfinishedJobsText {
 
     /** Returns a line such as {@code restore is running: table orders, 13 of 16 shards, 40 s left}. Reads no file. */
     public static String describe(TaskQueue queue) {
-        List<Task> jobs = Stream.of(TaskState.RUNNING, TaskState.PENDING)
+        List<Job> jobs = Stream.of(TaskState.RUNNING, TaskState.PENDING)
                 .flatMap(state ->
                         queue.list(new TaskQuery(Optional.of(state), Optional.empty(), Integer.MAX_VALUE)).stream())
-                .sorted(Comparator.comparingInt(UnfinishedJobsText::rank).thenComparing(Task::due))
+                .sorted(Comparator.comparingInt(UnfinishedJobsText::rank).thenComparing(Job::due))
                 .toList();
         if (jobs.isEmpty()) {
             return "none running";
@@ -41,14 +41,14 @@ public final class UnfinishedJobsText {
     }
 
     /** Jobs that run come first, then those that wait for a store, and last those that wait for their turn or their time. */
-    private static int rank(Task job) {
+    private static int rank(Job job) {
         if (job.state() == TaskState.RUNNING) {
             return 0;
         }
         return job.lastError().isPresent() ? 1 : 2;
     }
 
-    private static String describe(Task job, String name, Instant now) {
+    private static String describe(Job job, String name, Instant now) {
         if (job.state() == TaskState.RUNNING) {
             return name + " is running" + describe(job.progress());
         }
@@ -57,7 +57,7 @@ public final class UnfinishedJobsText {
                 + job.lastError().map(error -> " (" + error + ")").orElse("");
     }
 
-    private static String name(Task job, TaskQueue queue) {
+    private static String name(Job job, TaskQueue queue) {
         if (job.type().equals(BackupScheduler.JOB.name())) {
             return "next "
                     + ScheduledJob.of(job).map(next -> next.kind().noun()).orElse("scheduled job");

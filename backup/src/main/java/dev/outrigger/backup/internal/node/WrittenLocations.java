@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.node;
 
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskState;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;
@@ -17,13 +17,13 @@ import java.util.function.Supplier;
  * @param jobs returns all jobs, the newest first
  * @param locationOf returns the location of a job that writes a backup; empty for other jobs
  */
-public record WrittenLocations(Supplier<Collection<Task>> jobs, Function<Task, Optional<Location>> locationOf) {
+public record WrittenLocations(Supplier<Collection<Job>> jobs, Function<Job, Optional<Location>> locationOf) {
 
     /** How a job has fared so far. */
     record Write(TaskId job, boolean succeeded, int waits) {}
 
     /** Returns the latest job at or below a location that has succeeded, failed or had to wait. */
-    Optional<Write> latestWrite(Location root, Predicate<Task> isStalled) {
+    Optional<Write> latestWrite(Location root, Predicate<Job> isStalled) {
         return jobs.get().stream()
                 .filter(job -> job.state() == TaskState.COMPLETED
                         || job.state() == TaskState.FAILED

@@ -2,14 +2,14 @@ package dev.outrigger.backup.internal.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.ManualTaskQueue;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ class JobAttemptTest {
     private final ManualTaskQueue tasks = ManualTaskQueue.of(builder -> builder);
 
     /** Runs one attempt that does something, and then fails. */
-    private Task run(int maxAttempts, Consumer<Task> action, IOException failure) {
+    private Job run(int maxAttempts, Consumer<Job> action, IOException failure) {
         tasks.queue()
                 .addType(
                         "job",
@@ -46,7 +46,7 @@ class JobAttemptTest {
                                 calls.add("ended");
                             }
                         }.run());
-        Task job = tasks.queue().enqueue(TaskRequest.of("job", "").maxAttempts(maxAttempts));
+        Job job = tasks.queue().enqueue(TaskRequest.of("job", "").maxAttempts(maxAttempts));
         tasks.tick();
         return tasks.current(job);
     }

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.job.metrics;
 import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.format.manifest.IncrementalSummary;
 import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.job.result.RestoreResult;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
@@ -16,7 +17,6 @@ import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.MetricsSource;
-import dev.outrigger.task.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -83,7 +83,7 @@ public final class BackupMetrics {
     }
 
     /** Reads the recorded jobs of earlier processes, so that the time of the last backup is known after a restart. */
-    public void readHistory(Stream<Task> backups, Stream<Task> restores) {
+    public void readHistory(Stream<Job> backups, Stream<Job> restores) {
         backup.replay(backups, job -> {
             BackupResult result = BackupResult.read(job.result()).orElseThrow();
             BackupRequest request = job.input(BackupRequest.class).orElseThrow();

@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.job.metrics;
 
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.job.queue.TaskStats;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
 import dev.outrigger.metrics.MetricsSource;
-import dev.outrigger.task.TaskState;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.job.metrics;
 
 import dev.outrigger.backup.internal.context.JobOutcome;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.log.Log;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
-import dev.outrigger.task.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -53,16 +53,16 @@ public final class TransferMetrics {
     }
 
     /** Records the end of a job of an earlier process, which is not counted. */
-    void recordEarlierEnd(JobOutcome outcome, Task job) {
+    void recordEarlierEnd(JobOutcome outcome, Job job) {
         updateLast(outcome, job.createdAt(), endOf(job));
     }
 
     /** Passes on the jobs that have a result, in the order in which they have ended. */
-    void replay(Stream<Task> jobs, Consumer<Task> reader) {
+    void replay(Stream<Job> jobs, Consumer<Job> reader) {
         // The last job sets the metrics. Jobs that end in the future go first, since their clock was wrong.
         Instant now = clock.instant();
         jobs.filter(job -> job.result().json().isPresent())
-                .sorted(Comparator.comparing((Task job) -> !endOf(job).isAfter(now))
+                .sorted(Comparator.comparing((Job job) -> !endOf(job).isAfter(now))
                         .thenComparing(TransferMetrics::endOf))
                 .forEach(job -> {
                     try {
@@ -73,7 +73,7 @@ public final class TransferMetrics {
                 });
     }
 
-    private static Instant endOf(Task job) {
+    private static Instant endOf(Job job) {
         return job.finishedAt().orElse(job.updatedAt());
     }
 

@@ -3,10 +3,10 @@ package dev.outrigger.backup.internal.job.missing;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.job.missing.Expectation.Backup;
 import dev.outrigger.backup.internal.job.missing.Expectations.State;
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskState;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param planned the locations where the last process has planned a backup
  * @param backups the jobs of backups, the newest first
  */
-public record JobHistory(List<Location> planned, List<Task> backups) {
+public record JobHistory(List<Location> planned, List<Job> backups) {
 
     Expectations schedules(String member) {
         Expectations found = Expectations.NONE;

@@ -1,8 +1,6 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -43,7 +41,7 @@ final class DueTimes {
     }
 
     /** Updates the due time from a new version of a task. */
-    void update(Task task) {
+    void update(Job task) {
         if (task.state() == TaskState.PENDING) {
             dueNanos.put(task.id(), nanoTime.getAsLong() + waitNanos(task, clock.instant()));
         } else {
@@ -52,13 +50,13 @@ final class DueTimes {
     }
 
     /** If the clock was set back since the task was stored, the task waits for as long as was intended then, and not longer. */
-    private static long waitNanos(Task task, Instant now) {
+    private static long waitNanos(Job task, Instant now) {
         Instant from = task.updatedAt().isAfter(now) ? task.updatedAt() : now;
         return Math.min(TimeUnit.NANOSECONDS.convert(Duration.between(from, task.due())), MAX_WAIT_NANOS);
     }
 
     /** Converts the time of a waiting task again, and tells whether it is now due sooner by a second or more. */
-    boolean followWallClock(Task task) {
+    boolean followWallClock(Job task) {
         long wait = TimeUnit.NANOSECONDS.convert(Duration.between(clock.instant(), task.due()));
         long due = nanoTime.getAsLong() + Math.max(0, Math.min(wait, MAX_WAIT_NANOS));
         Long before = dueNanos.replace(task.id(), due);

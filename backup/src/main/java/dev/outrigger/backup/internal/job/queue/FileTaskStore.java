@@ -5,7 +5,6 @@ import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.internal.disk.state.DocumentStore;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException.Reason;
 import dev.outrigger.backup.store.file.DiskErrors;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.text.IoCause;
@@ -24,9 +23,9 @@ import java.util.function.Function;
 public final class FileTaskStore implements TaskStore {
 
     private final Path directory;
-    private final DocumentStore<Task> tasks;
+    private final DocumentStore<Job> tasks;
 
-    private FileTaskStore(Path directory, DocumentStore<Task> tasks) {
+    private FileTaskStore(Path directory, DocumentStore<Job> tasks) {
         this.directory = directory;
         this.tasks = tasks;
     }
@@ -37,13 +36,13 @@ public final class FileTaskStore implements TaskStore {
      * @throws TaskStoreException if another process uses it ({@link Reason#LOCKED}), or it cannot be read or written
      */
     public static FileTaskStore open(Path directory) {
-        return open(directory, Task::payload);
+        return open(directory, Job::payload);
     }
 
     /** @param payload returns the payload of a stored task in today's layout */
-    public static FileTaskStore open(Path directory, Function<Task, String> payload) {
-        DocumentStore.Format<Task> format = new DocumentStore.Format<>(
-                "task store", ".json", Task::version, TaskCodec::encode, (id, content) -> decode(id, content, payload));
+    public static FileTaskStore open(Path directory, Function<Job, String> payload) {
+        DocumentStore.Format<Job> format = new DocumentStore.Format<>(
+                "task store", ".json", Job::version, TaskCodec::encode, (id, content) -> decode(id, content, payload));
         try {
             return new FileTaskStore(directory, DocumentStore.open(directory, format));
         } catch (DocumentStore.LockedException e) {
@@ -54,8 +53,8 @@ public final class FileTaskStore implements TaskStore {
         }
     }
 
-    private static Task decode(String id, byte[] content, Function<Task, String> payload) {
-        Task task = TaskCodec.decode(content);
+    private static Job decode(String id, byte[] content, Function<Job, String> payload) {
+        Job task = TaskCodec.decode(content);
         if (!task.id().value().equals(id)) {
             throw new IllegalArgumentException("task record: its id is not the name of its file");
         }
@@ -66,23 +65,23 @@ public final class FileTaskStore implements TaskStore {
     }
 
     @Override
-    public List<Task> load() {
+    public List<Job> load() {
         return access(Reason.UNREADABLE, tasks::list);
     }
 
     @Override
-    public Optional<Task> find(TaskId id) {
+    public Optional<Job> find(TaskId id) {
         return access(Reason.UNREADABLE, () -> tasks.find(id.value()));
     }
 
     @Override
-    public boolean put(Task task) {
+    public boolean put(Job task) {
         return access(Reason.NOT_WRITTEN, () -> tasks.put(task.id().value(), task));
     }
 
     /** Removes a task. It may be there again at the next start: it is finished, and the queue removes it again. */
     @Override
-    public boolean remove(Task task) {
+    public boolean remove(Job task) {
         return access(Reason.NOT_WRITTEN, () -> tasks.remove(task.id().value(), task.version()));
     }
 

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskRequest;
 import java.util.Optional;
 import java.util.function.Function;
@@ -37,22 +36,22 @@ public record JobType<I>(
     }
 
     /** Tells whether a job has this type, and a readable payload. */
-    public boolean matches(Task job) {
+    public boolean matches(Job job) {
         return findInput(job).isPresent();
     }
 
     /** Returns the input of a job; empty unless it {@linkplain #matches matches}. */
-    public Optional<I> findInput(Task job) {
+    public Optional<I> findInput(Job job) {
         return job.type().equals(name) ? job.input(inputClass) : Optional.empty();
     }
 
     /** Returns the input of a job that {@linkplain #matches matches}. */
-    public I inputOf(Task job) {
+    public I inputOf(Job job) {
         return findInput(job)
                 .orElseThrow(() -> new IllegalArgumentException(job + ": not a readable job of the type " + name));
     }
 
-    Optional<JobSubject> subjectOf(Task job) {
+    Optional<JobSubject> subjectOf(Job job) {
         return findInput(job).map(subject);
     }
 }

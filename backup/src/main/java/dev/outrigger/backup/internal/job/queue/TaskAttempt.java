@@ -5,10 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.outrigger.backup.internal.context.JobPrecedence.Activity;
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskProgress;
-import dev.outrigger.task.TaskState;
 import dev.outrigger.task.TaskStopException;
 import dev.outrigger.text.Excerpt;
 import java.time.Duration;
@@ -20,7 +17,7 @@ import java.util.function.UnaryOperator;
  * One attempt at a task: the context of its handler, and its progress. Each write checks with the fencing token that this worker still
  * has the task. Safe for use by any thread.
  */
-final class TaskAttempt implements TaskContext {
+final class TaskAttempt implements JobContext {
 
     private static final Log LOG = Log.of("outrigger.task");
 
@@ -28,7 +25,7 @@ final class TaskAttempt implements TaskContext {
     private static final Duration STORE_INTERVAL = Duration.ofSeconds(10);
 
     private final TaskIndex index;
-    private final Task task;
+    private final Job task;
     private final Optional<JobType<?>> declaration;
     private final boolean mayWait;
     private final StoreWaitTracker storeWaits;
@@ -69,7 +66,7 @@ final class TaskAttempt implements TaskContext {
      * @param declaration empty for a task of the host
      * @param wake requests a tick
      */
-    TaskAttempt(TaskIndex index, Task task, TaskTypes.Entry type, Optional<JobType<?>> declaration, Runnable wake) {
+    TaskAttempt(TaskIndex index, Job task, TaskTypes.Entry type, Optional<JobType<?>> declaration, Runnable wake) {
         this.declaration = declaration;
         this.wake = wake;
         this.index = index;
@@ -85,7 +82,7 @@ final class TaskAttempt implements TaskContext {
     }
 
     @Override
-    public Task task() {
+    public Job task() {
         return task;
     }
 
@@ -204,13 +201,13 @@ final class TaskAttempt implements TaskContext {
     }
 
     /** Returns a stored task with the progress that is not stored yet, and with this attempt counted. */
-    Task withProgress(Task stored) {
+    Job withProgress(Job stored) {
         return stored.fencingToken() == task.fencingToken()
                 ? TaskTransitions.withProgress(stored, task.attempts(), waitsFor.addTo(progress))
                 : stored;
     }
 
-    private Task currentTask() {
+    private Job currentTask() {
         return withProgress(index.find(task.id()).orElse(task));
     }
 
@@ -274,7 +271,7 @@ final class TaskAttempt implements TaskContext {
     void storeProgress(Instant now) {
         TaskProgress current = progress;
         if (recordedAt.plus(STORE_INTERVAL).isAfter(now)
-                || index.find(task.id()).map(Task::progress).equals(Optional.of(current))) {
+                || index.find(task.id()).map(Job::progress).equals(Optional.of(current))) {
             return;
         }
         recordedAt = now; // If this fails, the next try is as late as after a success.
@@ -282,7 +279,7 @@ final class TaskAttempt implements TaskContext {
     }
 
     /** Stores a change that the task can do without. */
-    private void store(UnaryOperator<Task> transition) {
+    private void store(UnaryOperator<Job> transition) {
         try {
             update(transition);
         } catch (TaskStoreException e) {
@@ -296,8 +293,8 @@ final class TaskAttempt implements TaskContext {
      * @param transition returns the next version
      * @return the new version; empty if the attempt is revoked, which is then permanent
      */
-    Optional<Task> update(UnaryOperator<Task> transition) {
-        Optional<Task> updated = index.update(
+    Optional<Job> update(UnaryOperator<Job> transition) {
+        Optional<Job> updated = index.update(
                 task.id(), current -> isCurrent(current) ? Optional.of(transition.apply(current)) : Optional.empty());
         if (updated.isEmpty()) {
             revoke();
@@ -305,7 +302,7 @@ final class TaskAttempt implements TaskContext {
         return updated;
     }
 
-    private boolean isCurrent(Task current) {
+    private boolean isCurrent(Job current) {
         return !isRevoked() && current.state() == TaskState.RUNNING && current.fencingToken() == task.fencingToken();
     }
 }

@@ -1,16 +1,14 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.task.Task;
-import dev.outrigger.task.Task.StoreFault;
+import dev.outrigger.backup.internal.job.queue.Job.StoreFault;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Builds a {@link Task}. Used by one thread. */
+/** Builds a {@link Job}. Used by one thread. */
 final class TaskBuilder {
 
     final TaskId id;
@@ -41,7 +39,7 @@ final class TaskBuilder {
     }
 
     /** Returns a builder with the values of a task. */
-    static TaskBuilder of(Task task) {
+    static TaskBuilder of(Job task) {
         TaskBuilder copy = new TaskBuilder(task.id(), task.request(), task.createdAt());
         copy.input = task.input();
         copy.version = task.version();
@@ -62,15 +60,15 @@ final class TaskBuilder {
     }
 
     /** Returns the next version of the task. */
-    Task buildNext(Instant now) {
+    Job buildNext(Instant now) {
         version++;
         updatedAt = now;
         return build();
     }
 
     /** Returns the task without a new version, for changes that are not stored. */
-    Task build() {
-        return new Task(
+    Job build() {
+        return new Job(
                 id,
                 version,
                 request,

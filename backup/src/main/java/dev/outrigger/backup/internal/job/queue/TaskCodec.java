@@ -2,17 +2,15 @@ package dev.outrigger.backup.internal.job.queue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.job.queue.Job.StoreFault;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.Task.StoreFault;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
@@ -41,7 +39,7 @@ public final class TaskCodec {
 
     private TaskCodec() {}
 
-    public static byte[] encode(Task task) {
+    public static byte[] encode(Job task) {
         TaskRequest request = task.request();
         return JsonWriter.object(json -> json.field("format_version", FORMAT_VERSION)
                 .field("id", task.id().value())
@@ -86,7 +84,7 @@ public final class TaskCodec {
      *
      * @throws IllegalArgumentException if the text is invalid or truncated, or has a newer format; the message does not quote it
      */
-    public static Task decode(byte[] utf8) {
+    public static Job decode(byte[] utf8) {
         try {
             JsonObject json = JsonReader.object(utf8, MAX_BYTES, RAW_FIELDS);
             if (json.longValue("format_version") != FORMAT_VERSION) {

@@ -1,7 +1,5 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.task.TaskState;
-
 /** The operation is not possible in the current state of the task. */
 public final class TaskConflictException extends RuntimeException {
 

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import java.util.Collection;
 
@@ -11,10 +10,10 @@ public interface TaskDigest {
     TaskDigest NONE = new TaskDigest() {};
 
     /** Receives the tasks of earlier processes, the newest first, before the queue removes any of them. */
-    default void loaded(Collection<Task> newestFirst) {}
+    default void loaded(Collection<Job> newestFirst) {}
 
     /** Receives a task that ends, before that is stored. So a crash hides no end, but the same task may end again. */
-    default void ending(Task task) {}
+    default void ending(Job task) {}
 
     /** Tells whether the record of an ended task must stay beyond the history. */
     default boolean needs(TaskId task) {

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.task.Task;
 import java.time.Instant;
 import java.util.Locale;
 
@@ -12,7 +11,7 @@ import java.util.Locale;
  * @param isStalled whether the task was running, and only waited for its store
  * @param line the text that the handler logged; empty for other kinds
  */
-public record TaskEvent(long id, Kind kind, Instant time, Task task, boolean isStalled, String line) {
+public record TaskEvent(long id, Kind kind, Instant time, Job task, boolean isStalled, String line) {
 
     /** What the event reports. */
     public enum Kind {

@@ -2,9 +2,7 @@ package dev.outrigger.backup.internal.job.queue;
 
 import dev.outrigger.backup.internal.job.queue.TaskEvent.Kind;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskState;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,14 +28,14 @@ final class TaskEventLogs {
     /** Ended tasks that still have a log, the first one to remove at the head. Guarded by itself. */
     private final Deque<TaskId> ended = new ArrayDeque<>();
 
-    private final Predicate<Task> isStalled;
+    private final Predicate<Job> isStalled;
 
-    TaskEventLogs(Predicate<Task> isStalled) {
+    TaskEventLogs(Predicate<Job> isStalled) {
         this.isStalled = isStalled;
     }
 
     /** Publishes a new version of a task if its state has changed. */
-    void publishChange(@Nullable Task before, Task now) {
+    void publishChange(@Nullable Job before, Job now) {
         if (before != null && hasSameState(before, now)) {
             return;
         }
@@ -57,7 +55,7 @@ final class TaskEventLogs {
     }
 
     /** Ignores saved texts and progress. */
-    private static boolean hasSameState(Task before, Task now) {
+    private static boolean hasSameState(Job before, Job now) {
         return before.state() == now.state()
                 && before.attempts() == now.attempts()
                 && before.cancelRequested() == now.cancelRequested();
@@ -82,30 +80,30 @@ final class TaskEventLogs {
         }
     }
 
-    void publishProgress(Task now, Instant time) {
+    void publishProgress(Job now, Instant time) {
         publish(Kind.PROGRESS, now, time, "");
     }
 
-    void publishLine(Task now, Instant time, String line) {
+    void publishLine(Job now, Instant time, String line) {
         publish(Kind.LOG, now, time, line);
     }
 
-    private void publish(Kind kind, Task now, Instant time, String line) {
+    private void publish(Kind kind, Job now, Instant time, String line) {
         TaskEventLog log = logs.get(now.id());
         if (log != null) {
             log.publish(kind, time, now, line);
         }
     }
 
-    List<TaskEvent> eventsAfter(OptionalLong seen, Task known, Supplier<Task> current) {
+    List<TaskEvent> eventsAfter(OptionalLong seen, Job known, Supplier<Job> current) {
         return logOf(known).eventsAfter(seen, current);
     }
 
-    TaskWatch watch(OptionalLong seen, Task known, Supplier<Task> current, TaskListener listener) {
+    TaskWatch watch(OptionalLong seen, Job known, Supplier<Job> current, TaskListener listener) {
         return logOf(known).watch(seen, current, listener);
     }
 
-    private TaskEventLog logOf(Task task) {
+    private TaskEventLog logOf(Job task) {
         TaskEventLog log = logs.computeIfAbsent(task.id(), id -> new TaskEventLog(task, isStalled));
         if (task.state().isFinal()) {
             markEnded(task.id());
@@ -133,7 +131,7 @@ final class TaskEventLogs {
         static final int MAX_EVENTS = 256;
         private static final long IDS_PER_MILLISECOND = 1_000;
 
-        private final Predicate<Task> isStalled;
+        private final Predicate<Job> isStalled;
 
         /** Oldest first. Guarded by this. */
         private final Deque<TaskEvent> events = new ArrayDeque<>();
@@ -145,12 +143,12 @@ final class TaskEventLogs {
         private long lastId;
 
         /** Creates a log. Its ids are higher than those of earlier logs of the same task, also in earlier processes. */
-        TaskEventLog(Task task, Predicate<Task> isStalled) {
+        TaskEventLog(Job task, Predicate<Job> isStalled) {
             this.isStalled = isStalled;
             this.lastId = task.updatedAt().toEpochMilli() * IDS_PER_MILLISECOND;
         }
 
-        synchronized void publish(Kind kind, Instant time, Task task, String line) {
+        synchronized void publish(Kind kind, Instant time, Job task, String line) {
             lastId++;
             TaskEvent event = event(kind, time, task, line);
             events.addLast(event);
@@ -167,7 +165,7 @@ final class TaskEventLogs {
             }
         }
 
-        private TaskEvent event(Kind kind, Instant time, Task task, String line) {
+        private TaskEvent event(Kind kind, Instant time, Job task, String line) {
             return new TaskEvent(lastId, kind, time, task, isStalled.test(task), line);
         }
 
@@ -200,11 +198,11 @@ final class TaskEventLogs {
          * Returns the events after the one with the id {@code seen}. If they are not stored any more, or {@code seen} is empty, returns an
          * event with the current state instead, and an end event if the task has ended.
          */
-        synchronized List<TaskEvent> eventsAfter(OptionalLong seen, Supplier<Task> task) {
+        synchronized List<TaskEvent> eventsAfter(OptionalLong seen, Supplier<Job> task) {
             return eventsAfter(seen, task.get());
         }
 
-        private List<TaskEvent> eventsAfter(OptionalLong seen, Task current) {
+        private List<TaskEvent> eventsAfter(OptionalLong seen, Job current) {
             List<TaskEvent> missed = new ArrayList<>();
             if (seen.isPresent() && hasEventsSince(seen.getAsLong())) {
                 events.stream().filter(event -> event.id() > seen.getAsLong()).forEach(missed::add);
@@ -227,8 +225,8 @@ final class TaskEventLogs {
          *
          * @param task returns the current task; called under the lock, so that no later change is missed
          */
-        synchronized TaskWatch watch(OptionalLong seen, Supplier<Task> task, TaskListener listener) {
-            Task current = task.get();
+        synchronized TaskWatch watch(OptionalLong seen, Supplier<Job> task, TaskListener listener) {
+            Job current = task.get();
             for (TaskEvent event : eventsAfter(seen, current)) {
                 if (!deliver(event, listener)) {
                     return () -> {};

@@ -1,9 +1,7 @@
 package dev.outrigger.backup.internal.job.queue;
 
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskState;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -43,7 +41,7 @@ final class TaskIndex {
     /** The time and the counter of the last id. Guarded by this. */
     private long lastId;
 
-    private final ConcurrentNavigableMap<TaskId, Task> tasks = new ConcurrentSkipListMap<>();
+    private final ConcurrentNavigableMap<TaskId, Job> tasks = new ConcurrentSkipListMap<>();
 
     /**
      * @param historyLimit the maximum number of ended tasks
@@ -72,7 +70,7 @@ final class TaskIndex {
      * @throws TaskStoreException if the store cannot be read
      */
     synchronized void load() {
-        for (Task task : store.load()) {
+        for (Job task : store.load()) {
             replace(types.decoded(task));
             lastId = Math.max(lastId, numberOf(task.id()));
         }
@@ -105,7 +103,7 @@ final class TaskIndex {
      *
      * @throws TaskStoreException if it was not stored
      */
-    synchronized void add(Task task) {
+    synchronized void add(Job task) {
         if (!put(task)) {
             throw new IllegalStateException("A job with the id " + task.id() + " exists already.");
         }
@@ -119,8 +117,8 @@ final class TaskIndex {
      * @throws UnknownTaskException if the task does not exist
      * @throws TaskStoreException if the change was not stored
      */
-    synchronized Optional<Task> update(TaskId id, Function<Task, Optional<Task>> transition) {
-        Optional<Task> next = transition.apply(find(id).orElseThrow(() -> new UnknownTaskException(id)));
+    synchronized Optional<Job> update(TaskId id, Function<Job, Optional<Job>> transition) {
+        Optional<Job> next = transition.apply(find(id).orElseThrow(() -> new UnknownTaskException(id)));
         if (next.isPresent() && !put(next.get())) {
             // The store has a newer version than the index, because memory ran out during the last change.
             replace(store.find(id).map(types::decoded).orElseThrow(() -> new UnknownTaskException(id)));
@@ -131,7 +129,7 @@ final class TaskIndex {
     }
 
     /** Stores the next version of a task. Returns false if the store does not have the version before it. */
-    private boolean put(Task next) {
+    private boolean put(Job next) {
         if (next.state().isFinal()) {
             digest.ending(next);
         }
@@ -151,22 +149,22 @@ final class TaskIndex {
         return true;
     }
 
-    private void replace(Task task) {
+    private void replace(Job task) {
         dueTimes.update(task);
         eventLogs.publishChange(tasks.put(task.id(), task), task);
     }
 
     /** Removes the oldest ended tasks if there are more than the limit. */
     private void prune() {
-        List<Task> ended = tasks.values().stream()
+        List<Job> ended = tasks.values().stream()
                 .filter(task -> task.state().isFinal())
-                .sorted(Comparator.comparing((Task task) -> task.finishedAt().orElseThrow())
-                        .thenComparing(Task::id))
+                .sorted(Comparator.comparing((Job task) -> task.finishedAt().orElseThrow())
+                        .thenComparing(Job::id))
                 .toList();
-        List<Task> expired = new ArrayList<>(ended.subList(0, Math.max(0, ended.size() - historyLimit)));
+        List<Job> expired = new ArrayList<>(ended.subList(0, Math.max(0, ended.size() - historyLimit)));
         expired.removeIf(task -> digest.needs(task.id()));
         try {
-            for (Task task : expired) {
+            for (Job task : expired) {
                 store.remove(task);
                 tasks.remove(task.id());
                 dueTimes.remove(task.id());
@@ -179,16 +177,16 @@ final class TaskIndex {
         }
     }
 
-    Optional<Task> find(TaskId id) {
+    Optional<Job> find(TaskId id) {
         return Optional.ofNullable(tasks.get(id));
     }
 
     /** Returns all tasks by id, the oldest first. The view is weakly consistent. */
-    ConcurrentNavigableMap<TaskId, Task> tasks() {
+    ConcurrentNavigableMap<TaskId, Job> tasks() {
         return tasks;
     }
 
-    Collection<Task> newestFirst() {
+    Collection<Job> newestFirst() {
         return Collections.unmodifiableCollection(tasks.descendingMap().values());
     }
 

@@ -1,7 +1,6 @@
 package dev.outrigger.backup.internal.job.queue;
 
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskState;
 import dev.outrigger.text.Bounds;
 import java.util.Optional;
 

@@ -5,12 +5,9 @@ import dev.outrigger.concurrent.DaemonThreadPool;
 import dev.outrigger.concurrent.RepeatingThread;
 import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
-import dev.outrigger.task.TaskState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -44,7 +41,7 @@ import java.util.stream.Stream;
  * }
  * }</pre>
  *
- * <p>Each task runs at least once: see {@link TaskHandler}. After a temporary failure it is tried again, with a delay of ten seconds times
+ * <p>Each task runs at least once: see {@link JobHandler}. After a temporary failure it is tried again, with a delay of ten seconds times
  * the square of its attempts and at most an hour, until it has no attempts left. Waiting tasks run in the order of their priority,
  * then of the time when they are due.
  *
@@ -72,7 +69,7 @@ public final class TaskQueue implements AutoCloseable {
     private final DaemonThreadPool spareExecutor = DaemonThreadPool.unbounded("task-spare");
     private final boolean manualTicks;
     private final int maxPending;
-    private final Function<Task, Optional<String>> savedOnRetry;
+    private final Function<Job, Optional<String>> savedOnRetry;
     private final Duration closeTimeout;
     private final Map<TaskId, PauseEnd> pauseEnds = new ConcurrentHashMap<>();
     private final AtomicBoolean started = new AtomicBoolean();
@@ -117,12 +114,12 @@ public final class TaskQueue implements AutoCloseable {
     }
 
     /** Adds a type as {@link TaskQueueBuilder#type} does, for a handler that needs the queue. Called before {@link #start}. */
-    public void addType(String name, TaskOptions options, TaskHandler handler) {
+    public void addType(String name, TaskOptions options, JobHandler handler) {
         types.add(name, options, handler);
     }
 
     /** Adds the handler of a {@linkplain TaskQueueBuilder#declare declared} type. Called before {@link #start}. */
-    public void addType(JobType<?> type, TaskOptions options, TaskHandler handler) {
+    public void addType(JobType<?> type, TaskOptions options, JobHandler handler) {
         types.add(type.name(), options, handler);
     }
 
@@ -158,8 +155,8 @@ public final class TaskQueue implements AutoCloseable {
      * @throws TaskRefusedException if too many tasks are waiting, or the queue is closed
      * @throws TaskStoreException if the task could not be stored
      */
-    public Task enqueue(TaskRequest request) {
-        Task task;
+    public Job enqueue(TaskRequest request) {
+        Job task;
         synchronized (index) {
             requireCapacity();
             task = types.decoded(TaskTransitions.created(
@@ -183,14 +180,14 @@ public final class TaskQueue implements AutoCloseable {
     }
 
     /** Returns a task with its current progress. Takes no lock. */
-    public Optional<Task> find(TaskId id) {
+    public Optional<Job> find(TaskId id) {
         return index.find(id).map(workers::shown);
     }
 
     /** Returns a page of tasks, the newest first. Takes no lock. */
-    public List<Task> list(TaskQuery query) {
-        NavigableMap<TaskId, Task> newest = index.tasks().descendingMap();
-        Stream<Task> candidates = query.before().map(id -> newest.tailMap(id, false)).orElse(newest).values().stream();
+    public List<Job> list(TaskQuery query) {
+        NavigableMap<TaskId, Job> newest = index.tasks().descendingMap();
+        Stream<Job> candidates = query.before().map(id -> newest.tailMap(id, false)).orElse(newest).values().stream();
         return candidates
                 .filter(task -> query.state().map(task.state()::equals).orElse(true))
                 .limit(query.limit())
@@ -199,7 +196,7 @@ public final class TaskQueue implements AutoCloseable {
     }
 
     /** Tells whether a task is running, and only waits for its store. Takes no lock. */
-    public boolean isStalled(Task task) {
+    public boolean isStalled(Job task) {
         return workers.isStalled(task);
     }
 
@@ -207,7 +204,7 @@ public final class TaskQueue implements AutoCloseable {
      * Tells whether a task is stalled, or is due and waits for a stalled one at its location. The job of its coordinator then counts as
      * stalled too, and lets other jobs run. Takes no lock.
      */
-    public boolean waitsForStore(Task task) {
+    public boolean waitsForStore(Job task) {
         return workers.isStalled(task) || workers.isBehindStalled(task);
     }
 
@@ -222,22 +219,22 @@ public final class TaskQueue implements AutoCloseable {
     }
 
     /** Returns a view of all tasks as they are stored, the newest first. Takes no lock. */
-    public Collection<Task> tasks() {
+    public Collection<Job> tasks() {
         return index.newestFirst();
     }
 
     /** Returns the jobs of one type whose payload is readable, the newest first. Takes no lock. */
-    public Stream<Task> tasks(JobType<?> type) {
+    public Stream<Job> tasks(JobType<?> type) {
         return tasks().stream().filter(type::matches).map(workers::withProgress);
     }
 
     /** Returns what a task works on. The payloads of the host's tasks are never read. */
-    public JobSubject subjectOf(Task task) {
+    public JobSubject subjectOf(Job task) {
         return types.subjectOf(task);
     }
 
     /** Returns the word by which messages name a task. */
-    public String nounOf(Task task) {
+    public String nounOf(Job task) {
         return types.declarationOf(task).map(JobType::noun).orElse(task.type());
     }
 
@@ -251,9 +248,9 @@ public final class TaskQueue implements AutoCloseable {
      * @throws TaskConflictException if the task is completed or has failed
      * @throws TaskStoreException if the change could not be stored
      */
-    public Task cancel(TaskId id) {
+    public Job cancel(TaskId id) {
         Instant now = index.clock().instant();
-        Optional<Task> changed = index.update(id, current -> switch (current.state()) {
+        Optional<Job> changed = index.update(id, current -> switch (current.state()) {
             case PENDING -> cancelPending(current, now);
             case RUNNING ->
                 current.cancelRequested()
@@ -268,7 +265,7 @@ public final class TaskQueue implements AutoCloseable {
         return changed.map(workers::withProgress).orElseGet(() -> current(id));
     }
 
-    private Optional<Task> cancelPending(Task task, Instant now) {
+    private Optional<Job> cancelPending(Job task, Instant now) {
         if (!types.needsCleanup(task.type())) {
             return Optional.of(TaskTransitions.canceled(task, now));
         }
@@ -285,9 +282,9 @@ public final class TaskQueue implements AutoCloseable {
      * @throws TaskRefusedException if too many tasks are waiting, or the queue is closed
      * @throws TaskStoreException if the change could not be stored
      */
-    public Task retry(TaskId id) {
+    public Job retry(TaskId id) {
         Instant now = index.clock().instant();
-        Task retried = index.update(id, current -> switch (current.state()) {
+        Job retried = index.update(id, current -> switch (current.state()) {
                     case FAILED, CANCELED -> {
                         requireCapacity();
                         yield Optional.of(TaskTransitions.retried(current, savedOnRetry.apply(current), now));
@@ -316,7 +313,7 @@ public final class TaskQueue implements AutoCloseable {
      *
      * @param condition asked at each tick, so it must not block
      */
-    public void resumeWhen(Task attempt, BooleanSupplier condition) {
+    public void resumeWhen(Job attempt, BooleanSupplier condition) {
         pauseEnds.put(attempt.id(), new PauseEnd(attempt.fencingToken(), condition));
     }
 
@@ -329,7 +326,7 @@ public final class TaskQueue implements AutoCloseable {
      */
     public <I> I amend(TaskId id, JobType<I> type, UnaryOperator<I> change) {
         Instant now = index.clock().instant();
-        Optional<Task> amended = index.update(
+        Optional<Job> amended = index.update(
                 id,
                 current -> Optional.of(change.apply(type.inputOf(current)))
                         .filter(input -> !current.state().isFinal() && !input.equals(type.inputOf(current)))
@@ -345,7 +342,7 @@ public final class TaskQueue implements AutoCloseable {
         }
     }
 
-    private Task current(TaskId id) {
+    private Job current(TaskId id) {
         return find(id).orElseThrow(() -> new UnknownTaskException(id));
     }
 
@@ -376,8 +373,8 @@ public final class TaskQueue implements AutoCloseable {
      *
      * @throws UnknownTaskException if the task does not exist
      */
-    public CompletableFuture<Task> whenEnded(TaskId id) {
-        CompletableFuture<Task> ended = new CompletableFuture<>();
+    public CompletableFuture<Job> whenEnded(TaskId id) {
+        CompletableFuture<Job> ended = new CompletableFuture<>();
         TaskWatch watch = watch(id, OptionalLong.empty(), new EndListener(ended));
         ended.whenComplete((task, failure) -> watch.close());
         return ended;
@@ -409,7 +406,7 @@ public final class TaskQueue implements AutoCloseable {
     }
 
     private void endPauseIfDue(TaskId id, PauseEnd end) {
-        Optional<Task> task = index.find(id)
+        Optional<Job> task = index.find(id)
                 .filter(found -> found.fencingToken() == end.fencingToken()
                         && !found.state().isFinal());
         if (task.isEmpty()) {
@@ -444,7 +441,7 @@ public final class TaskQueue implements AutoCloseable {
         }
     }
 
-    private record EndListener(CompletableFuture<Task> future) implements TaskListener {
+    private record EndListener(CompletableFuture<Job> future) implements TaskListener {
 
         @Override
         public boolean onEvent(TaskEvent event) {

@@ -2,8 +2,6 @@ package dev.outrigger.backup.internal.job.queue;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.text.Bounds;
 import java.time.Duration;
@@ -30,7 +28,7 @@ public final class TaskQueueBuilder {
     int maxPending = 10_000;
     int historyLimit = 1_000;
     TaskDigest digest = TaskDigest.NONE;
-    Function<Task, Optional<String>> savedOnRetry = Task::saved;
+    Function<Job, Optional<String>> savedOnRetry = Job::saved;
     Duration closeTimeout = Duration.ofSeconds(10);
     InstantSource clock = InstantSource.system();
     LongSupplier nanoTime = System::nanoTime;
@@ -53,7 +51,7 @@ public final class TaskQueueBuilder {
      * @param name letters, digits, {@code . _ -}, at most 63; {@code unknown} is reserved
      * @throws IllegalArgumentException if the name is malformed, reserved or in use
      */
-    public TaskQueueBuilder type(String name, TaskOptions options, TaskHandler handler) {
+    public TaskQueueBuilder type(String name, TaskOptions options, JobHandler handler) {
         types.add(name, options, handler);
         return this;
     }
@@ -93,7 +91,7 @@ public final class TaskQueueBuilder {
      *
      * @param text receives the task as it has ended; must not call the queue
      */
-    public TaskQueueBuilder saveOnRetry(Function<Task, Optional<String>> text) {
+    public TaskQueueBuilder saveOnRetry(Function<Job, Optional<String>> text) {
         this.savedOnRetry = requireNonNull(text, "text");
         return this;
     }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
+import dev.outrigger.backup.internal.job.queue.Job.StoreFault;
 import dev.outrigger.backup.internal.repository.MissingKeyException;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.backup.store.StoreFullException;
@@ -12,12 +13,8 @@ import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.log.ExpectedFailure;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.Task.StoreFault;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskFailure.Kind;
-import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
@@ -56,7 +53,7 @@ public final class TaskRunner {
     @FunctionalInterface
     interface Outcome {
 
-        Task apply(Task task, Instant now);
+        Job apply(Job task, Instant now);
     }
 
     TaskRunner(Backoff backoff, JobPauses pauses) {
@@ -65,7 +62,7 @@ public final class TaskRunner {
     }
 
     /** Runs a handler for one attempt. */
-    Outcome run(TaskHandler handler, TaskAttempt attempt) {
+    Outcome run(JobHandler handler, TaskAttempt attempt) {
         try {
             JobPauses.Job job = new JobPauses.Job(
                     attempt.task().type() + " job", attempt.task().id().value());
@@ -79,7 +76,7 @@ public final class TaskRunner {
         }
     }
 
-    private static TaskResult runWatched(TaskHandler handler, TaskAttempt attempt) throws Exception {
+    private static TaskResult runWatched(JobHandler handler, TaskAttempt attempt) throws Exception {
         try {
             return attempt.storeWaits().run(() -> handler.run(attempt));
         } finally {
@@ -93,17 +90,17 @@ public final class TaskRunner {
     }
 
     /** Tells whether an attempt that ends with a failure is the last of its task, unless that is canceled. Needs no memory. */
-    public static boolean isFinal(TaskContext attempt, Throwable failure) {
+    public static boolean isFinal(JobContext attempt, Throwable failure) {
         Kind kind = kindOf(attempt, failure);
         return kind == Kind.TERMINAL
                 || (kind == Kind.RETRYABLE && isLastAttempt(attempt.task()) && !attempt.isStopping());
     }
 
-    private static boolean isLastAttempt(Task task) {
+    private static boolean isLastAttempt(Job task) {
         return task.attempts() >= task.maxAttempts();
     }
 
-    private static Kind kindOf(TaskContext attempt, Throwable failure) {
+    private static Kind kindOf(JobContext attempt, Throwable failure) {
         if (failure instanceof OutOfMemoryError) { // Nobody knows how long the memory is full.
             return attempt.mayWait() && !attempt.isStopping() ? Kind.WAITING : Kind.RETRYABLE;
         }
@@ -207,7 +204,7 @@ public final class TaskRunner {
     /** Logs a failed attempt. The error of an expected failure is logged, and only its cause can have a stack trace. */
     private static void logFailure(
             TaskAttempt attempt, Optional<String> error, @Nullable Throwable cause, boolean isFinal) {
-        Task task = attempt.task();
+        Job task = attempt.task();
         String line = "Attempt " + task.attempts() + " at " + attempt.noun() + " " + task.id() + " failed"
                 + (isFinal ? "" : ", and the node tries again");
         entry(task)
@@ -236,7 +233,7 @@ public final class TaskRunner {
         return rest.replaceAll("[:\\s]+$", "");
     }
 
-    private static LogEntry entry(Task task) {
+    private static LogEntry entry(Job task) {
         return LogEntry.warn(LOG)
                 .with("task", task.id())
                 .with("type", task.type())

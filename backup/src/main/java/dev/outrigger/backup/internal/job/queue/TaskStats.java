@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.task.TaskState;
 import java.util.Map;
 
 /**

@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import java.util.List;
 import java.util.Optional;
@@ -20,14 +19,14 @@ public interface TaskStore extends AutoCloseable {
      *
      * @throws TaskStoreException if the whole store cannot be read
      */
-    List<Task> load();
+    List<Job> load();
 
     /**
      * Returns one task.
      *
      * @throws TaskStoreException if the store cannot be read
      */
-    Optional<Task> find(TaskId id);
+    Optional<Job> find(TaskId id);
 
     /**
      * Stores a task if the stored version is the one before: {@code task.version() - 1}, where 0 means that there is none. After this
@@ -36,7 +35,7 @@ public interface TaskStore extends AutoCloseable {
      * @return false if another version is stored; nothing is changed then
      * @throws TaskStoreException if the task was not written, or if this is unknown: then {@link #find(TaskId)} returns the current version
      */
-    boolean put(Task task);
+    boolean put(Job task);
 
     /**
      * Removes a task if this version is stored.
@@ -44,7 +43,7 @@ public interface TaskStore extends AutoCloseable {
      * @return false if another version, or none, is stored
      * @throws TaskStoreException if the task was not removed, or if this is unknown
      */
-    boolean remove(Task task);
+    boolean remove(Job task);
 
     /** Returns the number of tasks that could not be read since the store was opened. */
     long unreadable();

@@ -1,12 +1,10 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.task.Task;
-import dev.outrigger.task.Task.StoreFault;
+import dev.outrigger.backup.internal.job.queue.Job.StoreFault;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import dev.outrigger.text.Excerpt;
 import java.time.Instant;
 import java.util.Optional;
@@ -19,12 +17,12 @@ final class TaskTransitions {
 
     private TaskTransitions() {}
 
-    static Task created(TaskId id, TaskRequest request, Instant now) {
+    static Job created(TaskId id, TaskRequest request, Instant now) {
         return new TaskBuilder(id, request, now).buildNext(now);
     }
 
     /** A worker has claimed the task. */
-    static Task claimed(Task task, Instant now) {
+    static Job claimed(Job task, Instant now) {
         TaskBuilder next = TaskBuilder.of(task);
         next.state = TaskState.RUNNING;
         next.attempts++;
@@ -34,41 +32,41 @@ final class TaskTransitions {
     }
 
     /** The running task has made progress, or begins or ends a wait. */
-    static Task progressed(Task task, int attempts, TaskProgress progress, Instant now) {
+    static Job progressed(Job task, int attempts, TaskProgress progress, Instant now) {
         return TaskBuilder.of(withProgress(task, attempts, progress)).buildNext(now);
     }
 
-    static Task saved(Task task, String text, TaskProgress progress, Instant now) {
+    static Job saved(Job task, String text, TaskProgress progress, Instant now) {
         TaskBuilder next = TaskBuilder.of(task);
         next.saved = Optional.of(text);
         next.progress = progress;
         return next.buildNext(now);
     }
 
-    static Task amended(Task task, String payload, Instant now) {
+    static Job amended(Job task, String payload, Instant now) {
         TaskBuilder next = TaskBuilder.of(task);
         TaskRequest old = task.request();
         next.request = new TaskRequest(old.type(), payload, old.priority(), old.maxAttempts(), old.due());
         return next.buildNext(now);
     }
 
-    static Task completed(Task task, TaskResult result, Instant now) {
+    static Job completed(Job task, TaskResult result, Instant now) {
         TaskBuilder next = ended(task, TaskState.COMPLETED, now);
         next.result = result;
         return next.buildNext(now);
     }
 
-    static Task failed(Task task, String error, StoreFault fault, Instant now) {
+    static Job failed(Job task, String error, StoreFault fault, Instant now) {
         TaskBuilder next = ended(task, TaskState.FAILED, now);
         setError(next, error, fault);
         return next.buildNext(now);
     }
 
-    static Task canceled(Task task, Instant now) {
+    static Job canceled(Job task, Instant now) {
         return ended(task, TaskState.CANCELED, now).buildNext(now);
     }
 
-    private static TaskBuilder ended(Task task, TaskState state, Instant now) {
+    private static TaskBuilder ended(Job task, TaskState state, Instant now) {
         TaskBuilder next = TaskBuilder.of(task);
         next.state = state;
         next.progress = stopped(task.progress());
@@ -77,14 +75,14 @@ final class TaskTransitions {
     }
 
     /** The attempt failed, and the task is tried again later. */
-    static Task rescheduled(Task task, String error, StoreFault fault, Instant due, Instant now) {
+    static Job rescheduled(Job task, String error, StoreFault fault, Instant due, Instant now) {
         TaskBuilder next = pending(task, due);
         setError(next, error, fault);
         return next.buildNext(now);
     }
 
     /** The task waits for something outside of this process: the attempt is not counted. */
-    static Task waiting(Task task, String error, StoreFault fault, Instant due, Instant now) {
+    static Job waiting(Job task, String error, StoreFault fault, Instant due, Instant now) {
         TaskBuilder next = pending(task, due);
         next.attempts--;
         next.waits++;
@@ -93,14 +91,14 @@ final class TaskTransitions {
     }
 
     /** The queue is closing: the attempt is not counted. A task that is also canceled starts again, to clean up. */
-    static Task released(Task task, Instant now) {
+    static Job released(Job task, Instant now) {
         TaskBuilder next = pending(task, now);
         next.attempts--;
         return next.buildNext(now);
     }
 
     /** A caller retries the task with all its attempts. */
-    static Task retried(Task task, Optional<String> saved, Instant now) {
+    static Job retried(Job task, Optional<String> saved, Instant now) {
         TaskBuilder next = pending(task, now);
         next.saved = saved;
         next.attempts = 0;
@@ -109,7 +107,7 @@ final class TaskTransitions {
         return next.buildNext(now);
     }
 
-    private static TaskBuilder pending(Task task, Instant due) {
+    private static TaskBuilder pending(Job task, Instant due) {
         TaskBuilder next = TaskBuilder.of(task);
         next.state = TaskState.PENDING;
         next.due = due;
@@ -123,28 +121,28 @@ final class TaskTransitions {
         return progress.remainingSeconds(OptionalLong.empty());
     }
 
-    static Task cancelRequested(Task task, Instant now) {
+    static Job cancelRequested(Job task, Instant now) {
         TaskBuilder next = TaskBuilder.of(task);
         next.cancelRequested = true;
         return next.buildNext(now);
     }
 
     /** The task is canceled while it waits, and its handler runs now to clean up. */
-    static Task cleanupRequested(Task task, Instant now) {
+    static Job cleanupRequested(Job task, Instant now) {
         TaskBuilder next = pending(task, now);
         next.cancelRequested = true;
         return next.buildNext(now);
     }
 
     /** Returns the same version with its decoded payload. */
-    static Task withInput(Task task, Optional<Object> input) {
+    static Job withInput(Job task, Optional<Object> input) {
         TaskBuilder same = TaskBuilder.of(task);
         same.input = input;
         return same.build();
     }
 
     /** Returns the same version with newer progress. */
-    static Task withProgress(Task task, int attempts, TaskProgress progress) {
+    static Job withProgress(Job task, int attempts, TaskProgress progress) {
         TaskBuilder same = TaskBuilder.of(task);
         same.attempts = attempts;
         same.progress = progress;

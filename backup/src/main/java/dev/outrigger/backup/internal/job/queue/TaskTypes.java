@@ -4,8 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.context.JobTransferLock;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import java.util.Map;
@@ -25,7 +23,7 @@ final class TaskTypes {
     private final Map<String, Long> completed = new ConcurrentHashMap<>();
     private final Map<String, Long> failed = new ConcurrentHashMap<>();
 
-    record Entry(TaskOptions options, TaskHandler handler, JobTransferLock slot) {}
+    record Entry(TaskOptions options, JobHandler handler, JobTransferLock slot) {}
 
     TaskTypes() {
         failed.put(UNKNOWN, 0L);
@@ -36,12 +34,12 @@ final class TaskTypes {
     }
 
     /** Returns the declaration of a task's type; empty for a type of the host, or of another version. */
-    Optional<JobType<?>> declarationOf(Task task) {
+    Optional<JobType<?>> declarationOf(Job task) {
         return Optional.ofNullable(declared.get(task.type()));
     }
 
     /** Returns a task with its input, if its type is declared and its payload is readable. No other code decodes a payload. */
-    Task decoded(Task task) {
+    Job decoded(Job task) {
         try {
             return TaskTransitions.withInput(
                     task, declarationOf(task).map(type -> type.decoder().apply(task.payload())));
@@ -51,12 +49,12 @@ final class TaskTypes {
         }
     }
 
-    JobSubject subjectOf(Task task) {
+    JobSubject subjectOf(Job task) {
         return declarationOf(task).flatMap(type -> type.subjectOf(task)).orElse(JobSubject.of(JobSubject.Role.MAIN));
     }
 
     /** @throws IllegalArgumentException if the name is malformed, reserved or in use */
-    void add(String name, TaskOptions options, TaskHandler handler) {
+    void add(String name, TaskOptions options, JobHandler handler) {
         String type = TaskRequest.of(name, "").type(); // validates the name
         Entry entry = new Entry(
                 requireNonNull(options, "options"), requireNonNull(handler, "handler"), new JobTransferLock());
@@ -76,7 +74,7 @@ final class TaskTypes {
         return find(type).filter(entry -> entry.options().cleanupOnCancel()).isPresent();
     }
 
-    void countEnded(Task task) {
+    void countEnded(Job task) {
         switch (task.state()) {
             case COMPLETED -> completed.computeIfPresent(task.type(), (type, count) -> count + 1);
             case FAILED -> failed.merge(entries.containsKey(task.type()) ? task.type() : UNKNOWN, 1L, Long::sum);

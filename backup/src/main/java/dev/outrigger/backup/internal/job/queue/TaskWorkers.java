@@ -1,13 +1,10 @@
 package dev.outrigger.backup.internal.job.queue;
 
 import dev.outrigger.backup.internal.context.JobPrecedence;
+import dev.outrigger.backup.internal.job.queue.Job.StoreFault;
 import dev.outrigger.log.Log;
 import dev.outrigger.log.LogEntry;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.Task.StoreFault;
-import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -42,8 +39,8 @@ final class TaskWorkers {
             "The request in the record of this job is damaged, or another version has written it."
                     + " Request the job again, if you still need it.";
 
-    private static final Comparator<Task> ORDER =
-            Comparator.comparingInt(Task::priority).thenComparing(Task::due).thenComparing(Task::id);
+    private static final Comparator<Job> ORDER =
+            Comparator.comparingInt(Job::priority).thenComparing(Job::due).thenComparing(Job::id);
 
     private final TaskIndex index;
     private final TaskTypes types;
@@ -83,7 +80,7 @@ final class TaskWorkers {
                                 .count()
                         < settings.concurrency
                 && !index.dueTimes().isPaused()) {
-            Optional<Task> next = next();
+            Optional<Job> next = next();
             if (next.isEmpty()) {
                 return;
             }
@@ -100,7 +97,7 @@ final class TaskWorkers {
             recordOutcome(attempt, runner.withoutOutcome(attempt));
             return;
         }
-        if (index.find(id).filter(Task::cancelRequested).isPresent()) {
+        if (index.find(id).filter(Job::cancelRequested).isPresent()) {
             attempt.cancel(); // The request may have been stored, and then have failed before it got here.
         }
         attempt.recordWait();
@@ -108,14 +105,14 @@ final class TaskWorkers {
         attempt.storeProgress(now);
     }
 
-    private Optional<Task> next() {
+    private Optional<Job> next() {
         return index.tasks().values().stream()
                 .filter(task -> isClaimable(task) && !index.dueTimes().isDelayed(task.type()) && hasCapacity(task))
                 .min(ORDER);
     }
 
     /** Returns whether a worker can start the task: it is due, or an earlier process has left it. */
-    private boolean isClaimable(Task task) {
+    private boolean isClaimable(Job task) {
         return switch (task.state()) {
             case PENDING -> index.dueTimes().isDue(task.id());
             case RUNNING -> !running.containsKey(task.id());
@@ -127,7 +124,7 @@ final class TaskWorkers {
      * A stalled task holds up only those at its own location. A task that only has to clean up does not wait for the work of others, which may
      * take hours.
      */
-    private boolean hasCapacity(Task task) {
+    private boolean hasCapacity(Job task) {
         List<TaskAttempt> others = running.values().stream()
                 .filter(attempt -> attempt.task().type().equals(task.type()))
                 .toList();
@@ -146,18 +143,18 @@ final class TaskWorkers {
                 && passed.stream().noneMatch(other -> yieldsAtLocation(task, other));
     }
 
-    private boolean yieldsAtLocation(Task task, TaskAttempt other) {
+    private boolean yieldsAtLocation(Job task, TaskAttempt other) {
         return JobPrecedence.NEW_JOB_TO_SAME_TYPE_AND_LOCATION.yieldsWhile(other.activity())
                 && placeOf(task).equals(placeOf(other.task()));
     }
 
     /** A task without a location, such as a restore, holds up only those with the same payload. No two restores have the same table. */
-    private String placeOf(Task task) {
+    private String placeOf(Job task) {
         return types.subjectOf(task).location().orElse(task.payload());
     }
 
-    private void claimAndRun(Task task, Instant now) {
-        Optional<Task> claimed;
+    private void claimAndRun(Job task, Instant now) {
+        Optional<Job> claimed;
         try {
             claimed = index.update(
                     task.id(), current -> isClaimable(current) ? Optional.of(claim(current, now)) : Optional.empty());
@@ -171,7 +168,7 @@ final class TaskWorkers {
         claimed.ifPresent(this::run);
     }
 
-    private Task claim(Task task, Instant now) {
+    private Job claim(Job task, Instant now) {
         if (types.find(task.type()).isEmpty()) {
             return TaskTransitions.failed(task, NO_HANDLER, StoreFault.NONE, now);
         }
@@ -184,7 +181,7 @@ final class TaskWorkers {
         return TaskTransitions.claimed(task, now);
     }
 
-    private void run(Task claimed) {
+    private void run(Job claimed) {
         if (claimed.state().isFinal()) {
             reportEnd(claimed);
             return;
@@ -192,7 +189,7 @@ final class TaskWorkers {
         TaskTypes.Entry type = types.find(claimed.type()).orElseThrow();
         TaskAttempt attempt = new TaskAttempt(index, claimed, type, types.declarationOf(claimed), settings.wake);
         running.put(claimed.id(), attempt);
-        if (index.find(claimed.id()).filter(Task::cancelRequested).isPresent()) {
+        if (index.find(claimed.id()).filter(Job::cancelRequested).isPresent()) {
             attempt.cancel(); // Requested before or during the claim.
         }
         if (closing) {
@@ -212,7 +209,7 @@ final class TaskWorkers {
         }
     }
 
-    private void run(TaskHandler handler, TaskAttempt attempt) {
+    private void run(JobHandler handler, TaskAttempt attempt) {
         try {
             TaskRunner.Outcome outcome = runner.run(handler, attempt);
             attempt.publishProgress();
@@ -228,7 +225,7 @@ final class TaskWorkers {
     }
 
     /** Schedules the handler once more, to clean up, if the task was canceled after the handler's last check for that. */
-    private Task withCleanup(TaskAttempt attempt, Task task, Task ended, Instant now) {
+    private Job withCleanup(TaskAttempt attempt, Job task, Job ended, Instant now) {
         boolean isCleanupMissing =
                 ended.state() == TaskState.CANCELED && types.needsCleanup(task.type()) && !attempt.hasSeenCancel();
         return isCleanupMissing ? TaskTransitions.cleanupRequested(task, now) : ended;
@@ -253,7 +250,7 @@ final class TaskWorkers {
         }
     }
 
-    private void reportEnd(Task task) {
+    private void reportEnd(Job task) {
         types.countEnded(task);
         if (task.state().isFinal()) {
             LogEntry.info(LOG)
@@ -274,7 +271,7 @@ final class TaskWorkers {
     }
 
     /** Returns a stored task with its current progress, if it runs in this process. */
-    Task withProgress(Task stored) {
+    Job withProgress(Job stored) {
         TaskAttempt attempt = running.get(stored.id());
         return attempt == null || stored.state() != TaskState.RUNNING ? stored : attempt.withProgress(stored);
     }
@@ -282,18 +279,18 @@ final class TaskWorkers {
     /**
      * Returns a task as clients see it. A task that is queued behind a stalled one is shown as waiting for the store.
      */
-    Task shown(Task stored) {
+    Job shown(Job stored) {
         return isBehindStalled(stored)
                 ? TaskTransitions.withProgress(stored, stored.attempts(), WaitPhase.STORE.addTo(stored.progress()))
                 : withProgress(stored);
     }
 
-    boolean isStalled(Task task) {
+    boolean isStalled(Job task) {
         TaskAttempt attempt = running.get(task.id());
         return attempt != null && task.state() == TaskState.RUNNING && attempt.isStalled();
     }
 
-    boolean isBehindStalled(Task task) {
+    boolean isBehindStalled(Job task) {
         return index.dueTimes().isDue(task.id())
                 && running.values().stream()
                         .filter(TaskAttempt::isStalled)

@@ -9,6 +9,9 @@ import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload;
 import dev.outrigger.backup.internal.job.VerifyTask;
 import dev.outrigger.backup.internal.job.metrics.BackupMetrics;
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.JobContext;
+import dev.outrigger.backup.internal.job.queue.JobHandler;
 import dev.outrigger.backup.internal.job.queue.JobSubject;
 import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
@@ -18,10 +21,7 @@ import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
-import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  * <p>The id of a scheduled backup is its time and four random bytes. So ids differ between nodes that share a location, and within one
  * second.
  */
-public final class BackupScheduler implements TaskHandler {
+public final class BackupScheduler implements JobHandler {
 
     public static final JobType<PlannedRun> JOB = new JobType<>(
             "schedule",
@@ -115,7 +115,7 @@ public final class BackupScheduler implements TaskHandler {
         report.log();
     }
 
-    private static boolean hasBegun(Task task) {
+    private static boolean hasBegun(Job task) {
         if (BackupTask.JOB.matches(task)) {
             return hasMade(BackupTask.JOB.inputOf(task).id());
         }
@@ -128,7 +128,7 @@ public final class BackupScheduler implements TaskHandler {
     }
 
     /** Returns the saved text with which a retried job begins. That of a backup or a run of the schedule only says that it is retried. */
-    public static Optional<String> savedOnRetry(Task job) {
+    public static Optional<String> savedOnRetry(Job job) {
         if (JOB.matches(job) || BackupTask.JOB.matches(job)) {
             return Optional.of("{}");
         }
@@ -138,7 +138,7 @@ public final class BackupScheduler implements TaskHandler {
     }
 
     /** Tells whether an operator has retried a task of the schedule. Otherwise such a task saves only the id of its backup. */
-    private static boolean isRetriedRun(Task task) {
+    private static boolean isRetriedRun(Job task) {
         return task.saved().filter(text -> text.startsWith("{")).isPresent();
     }
 
@@ -173,7 +173,7 @@ public final class BackupScheduler implements TaskHandler {
     }
 
     @Override
-    public TaskResult run(TaskContext context) throws TaskFailure {
+    public TaskResult run(JobContext context) throws TaskFailure {
         PlannedRun run = JOB.inputOf(context.task());
         ScheduledJob job = run.job();
         Optional<JobTimetable> timing = planner.timing(job.recurring());
@@ -196,7 +196,7 @@ public final class BackupScheduler implements TaskHandler {
     }
 
     /** Plans the next run, whatever the result of this one, and tells whether this run may start. */
-    private boolean mayRun(TaskContext context, PlannedRun run, JobTimetable timing) throws TaskFailure {
+    private boolean mayRun(JobContext context, PlannedRun run, JobTimetable timing) throws TaskFailure {
         Instant now = clock.instant();
         Schedule schedule = timing.schedule();
         if (schedule.followsWallClock() && now.isBefore(run.planned())) {
@@ -251,7 +251,7 @@ public final class BackupScheduler implements TaskHandler {
      * Tells why the job of a scheduled backup must not begin any more: it was submitted in time, and has then waited beyond the latest delay,
      * for example for its store. Empty if it has begun before, or an operator has retried it.
      */
-    public Optional<String> whyLate(Task backup) {
+    public Optional<String> whyLate(Job backup) {
         if (backup.attempts() > 1
                 || backup.saved().isPresent()
                 || !backup.progress().phase().isEmpty()) {
@@ -265,14 +265,14 @@ public final class BackupScheduler implements TaskHandler {
                 .flatMap(run -> planner.timing(run.job()).flatMap(timing -> whyLate(backup, run, timing)));
     }
 
-    private Optional<String> whyLate(Task backup, PlannedRun run, JobTimetable timing) {
+    private Optional<String> whyLate(Job backup, PlannedRun run, JobTimetable timing) {
         // A job that still waits at a later planned time counts as the run for that time, and no other is started.
         Instant now = clock.instant();
         return timing.whyLate(timing.schedule().latest(run.planned(), now), now)
                 .map(reason -> Sentences.join(reason, backup.lastError().orElse(IF_LATE)));
     }
 
-    private void submitBackup(TaskContext context, ScheduledJob job) {
+    private void submitBackup(JobContext context, ScheduledJob job) {
         Location location = job.location();
         BackupId id = backupId(context);
         if (job.unfinished(queue.tasks()).anyMatch(task -> !isStuckWithRestore(task))) {
@@ -283,13 +283,13 @@ public final class BackupScheduler implements TaskHandler {
     }
 
     /** An operator's backup passes no stalled restore, so it cannot stand in for a scheduled one. */
-    private static boolean isStuckWithRestore(Task backup) {
+    private static boolean isStuckWithRestore(Job backup) {
         BackupRequest request = BackupTask.JOB.inputOf(backup);
         return request.isBehindRestore() && request.requester() != BackupRequest.Requester.SCHEDULE;
     }
 
     /** Returns the same id in each attempt, so that no backup is submitted twice. */
-    private BackupId backupId(TaskContext context) {
+    private BackupId backupId(JobContext context) {
         boolean isRetried = isRetriedRun(context.task());
         Optional<String> saved = context.saved().filter(any -> !isRetried);
         if (saved.isPresent()) {

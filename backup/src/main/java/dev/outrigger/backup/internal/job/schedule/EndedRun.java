@@ -2,15 +2,15 @@ package dev.outrigger.backup.internal.job.schedule;
 
 import dev.outrigger.backup.internal.job.SavedAttemptData;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload;
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.internal.job.result.TableResults;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskState;
 import dev.outrigger.text.Sentences;
 import dev.outrigger.text.TimeText;
 import java.time.Instant;
@@ -62,7 +62,7 @@ public record EndedRun(
     }
 
     /** Reads a job that has ended. Empty if its end says nothing about the work at a location. */
-    public static Optional<EndedRun> of(Task job) {
+    public static Optional<EndedRun> of(Job job) {
         return switch (job.input().orElse(null)) {
             case BackupRequest request -> ofBackup(job, request);
             case PlannedRun run
@@ -78,7 +78,7 @@ public record EndedRun(
     }
 
     /** Empty if a new job has taken its place, or if an operator has both requested and canceled it. */
-    private static Optional<EndedRun> ofBackup(Task job, BackupRequest request) {
+    private static Optional<EndedRun> ofBackup(Job job, BackupRequest request) {
         if (SavedAttemptData.hasBegunAgain(job)
                 || (job.state() == TaskState.CANCELED && !BackupScheduler.hasMade(request.id()))) {
             return Optional.empty();
@@ -95,7 +95,7 @@ public record EndedRun(
                 of(job, request.location(), request.tables().isEmpty(), kind, tableError.or(job::lastError)));
     }
 
-    private static EndedRun of(Task job, Location location, boolean allTables, Kind kind, Optional<String> error) {
+    private static EndedRun of(Job job, Location location, boolean allTables, Kind kind, Optional<String> error) {
         return new EndedRun(
                 job.id(),
                 job.finishedAt().orElseThrow().truncatedTo(ChronoUnit.MILLIS), // As it is stored.
@@ -107,7 +107,7 @@ public record EndedRun(
                 job.storeFault().isOutage());
     }
 
-    private static Kind kind(Task job) {
+    private static Kind kind(Job job) {
         return switch (job.state()) {
             case COMPLETED -> Kind.COMPLETE;
             case CANCELED -> Kind.CANCELED;

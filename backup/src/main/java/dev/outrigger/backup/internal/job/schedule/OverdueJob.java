@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.job.schedule;
 
 import dev.outrigger.backup.internal.context.ReadableUnits;
-import dev.outrigger.task.Task;
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.task.TaskProgress;
-import dev.outrigger.task.TaskState;
 import dev.outrigger.text.Sentences;
 import java.util.Optional;
 
@@ -23,7 +23,7 @@ public record OverdueJob(String cause, String remedy, boolean isUnfinished) {
      * @param ofCluster a sentence about the other members, or an empty text
      */
     static OverdueJob of(
-            ScheduledJob job, String due, Optional<Task> unfinished, Optional<EndedRun> last, String ofCluster) {
+            ScheduledJob job, String due, Optional<Job> unfinished, Optional<EndedRun> last, String ofCluster) {
         String state = unfinished
                 .map(OverdueJob::describe)
                 .or(() -> last.map(run -> "Job " + run.job() + " "
@@ -47,7 +47,7 @@ public record OverdueJob(String cause, String remedy, boolean isUnfinished) {
                 unfinished.isPresent());
     }
 
-    private static String describe(Task task) {
+    private static String describe(Job task) {
         TaskProgress progress = task.progress();
         String phase = progress.phase().isEmpty() ? "" : progress.phase() + ", ";
         String total = progress.totalBytes().isPresent()

@@ -2,10 +2,10 @@ package dev.outrigger.backup.internal.job.schedule;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.task.Task;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -25,7 +25,7 @@ public record PlannedRun(ScheduledJob job, String schedule, Instant after, Insta
     private static final int VERSION = 2;
 
     /** Returns the run of a task; empty if it has another type, or an unreadable payload. */
-    static Optional<PlannedRun> of(Task task) {
+    static Optional<PlannedRun> of(Job task) {
         return task.input(PlannedRun.class);
     }
 

@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.job.schedule;
 
 import dev.outrigger.backup.internal.host.calendar.Schedule;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.TaskConflictException;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskRequest;
-import dev.outrigger.task.TaskState;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.HashSet;
@@ -47,7 +47,7 @@ final class RunPlanner {
     /** Adapts the tasks of an earlier process to the policies and to the clock. */
     synchronized void start() {
         Set<ScheduledJob> seen = new HashSet<>();
-        for (Task task : waiting().toList()) {
+        for (Job task : waiting().toList()) {
             Optional<PlannedRun> run = PlannedRun.of(task);
             if (run.isPresent() && !run.get().job().kind().isRecurring()) {
                 continue;
@@ -73,7 +73,7 @@ final class RunPlanner {
         });
     }
 
-    private void update(Task task, PlannedRun run, JobTimetable timing) {
+    private void update(Job task, PlannedRun run, JobTimetable timing) {
         Instant now = queue.now();
         Schedule schedule = timing.schedule();
         if (BackupScheduler.isFarAhead(run.after(), run.job(), now)) {
@@ -150,7 +150,7 @@ final class RunPlanner {
         return BackupScheduler.JOB.request(new PlannedRun(job, timing.signature(), after, planned));
     }
 
-    void cancel(Task task) {
+    void cancel(Job task) {
         try {
             queue.cancel(task.id());
         } catch (TaskConflictException e) {
@@ -163,7 +163,7 @@ final class RunPlanner {
         Instant now = queue.now();
         Schedule schedule = timing.schedule();
         // A run that has just begun has not recorded the next one yet.
-        Optional<Task> recorded = waiting(job)
+        Optional<Job> recorded = waiting(job)
                 .or(() -> queue.tasks(BackupScheduler.JOB)
                         .filter(task -> !task.state().isFinal() && isOf(job, task))
                         .findFirst());
@@ -175,19 +175,19 @@ final class RunPlanner {
     }
 
     /** Returns the task that waits for the next run of a job. */
-    Optional<Task> waiting(ScheduledJob job) {
+    Optional<Job> waiting(ScheduledJob job) {
         return waiting().filter(task -> isOf(job, task)).findFirst();
     }
 
     /** Leaves out the tasks that have begun, and wait for their next attempt. */
-    private Stream<Task> waiting() {
+    private Stream<Job> waiting() {
         return queue.tasks(BackupScheduler.JOB)
                 .filter(task -> task.state() == TaskState.PENDING
                         && task.fencingToken() == 0
                         && task.saved().isEmpty());
     }
 
-    private static boolean isOf(ScheduledJob job, Task task) {
+    private static boolean isOf(ScheduledJob job, Job task) {
         return PlannedRun.of(task).filter(run -> run.job().equals(job)).isPresent();
     }
 }

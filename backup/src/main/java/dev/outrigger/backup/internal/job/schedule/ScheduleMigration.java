@@ -2,9 +2,9 @@ package dev.outrigger.backup.internal.job.schedule;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.json.JsonReader;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +39,7 @@ public final class ScheduleMigration {
     }
 
     /** Returns how a stored job has last ended. Up to 0.7.0, a job that was retried has saved its failure until it completed or failed again. */
-    Optional<EndedRun> lastEnd(Task job) {
+    Optional<EndedRun> lastEnd(Job job) {
         Optional<EndedRun> own = job.state().isFinal() ? EndedRun.of(job) : Optional.empty();
         return own.or(() -> job.saved()
                 .filter(saved -> job.input().isPresent() && saved.startsWith("{\"" + BEFORE_RETRY + "\":"))
@@ -48,7 +48,7 @@ public final class ScheduleMigration {
     }
 
     /** Returns the payload of any job in today's layout. Up to 0.3.0, that of a {@link PlannedRun} was only the text of its job. */
-    public String payload(Task stored) {
+    public String payload(Job stored) {
         return ScheduledJob.decode(stored.payload())
                 .filter(any -> stored.type().equals(BackupScheduler.JOB.name()))
                 .map(job -> run(job, stored.createdAt(), stored.request().due().orElse(stored.createdAt())))

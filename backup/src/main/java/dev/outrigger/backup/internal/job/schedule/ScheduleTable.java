@@ -2,15 +2,15 @@ package dev.outrigger.backup.internal.job.schedule;
 
 import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.internal.job.BackupTask;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.TaskDigest;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.file.internal.DurableFile;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -61,7 +61,7 @@ public final class ScheduleTable implements TaskDigest {
     private final List<ScheduledJob> recurring;
     private final Map<ScheduledJob, JobTimetable> timings;
     private final InstantSource clock;
-    private final Supplier<Collection<Task>> jobs;
+    private final Supplier<Collection<Job>> jobs;
     private final Object fileLock = new Object();
 
     /** By {@link ScheduledJob#encode}. Changed under the lock of this object. */
@@ -80,7 +80,7 @@ public final class ScheduleTable implements TaskDigest {
             ScheduleMigration migration,
             ConfiguredPolicies policies,
             InstantSource clock,
-            Supplier<Collection<Task>> jobs) {
+            Supplier<Collection<Job>> jobs) {
         this.file = state.resolve(FILE);
         this.migration = migration;
         this.policies = policies;
@@ -92,7 +92,7 @@ public final class ScheduleTable implements TaskDigest {
 
     /** Reads the stored rows. A row that is missing, because its policy is new or the node was upgraded, is filled from the history of jobs. */
     @Override
-    public void loaded(Collection<Task> newestFirst) {
+    public void loaded(Collection<Job> newestFirst) {
         Map<String, ScheduleRow> found = RowDocument.ROWS.read(file);
         Set<String> keys = new HashSet<>(List.of(UNSCHEDULED, COMPLETE));
         recurring.forEach(job -> keys.add(job.encode()));
@@ -104,17 +104,17 @@ public final class ScheduleTable implements TaskDigest {
             rows.remove(UNSCHEDULED); // It gets the backups of a location that has lost its schedule.
         }
         keys.removeIf(key -> found.containsKey(key) && rows.containsKey(key));
-        for (Task job : inOrderOfEnds(newestFirst)) {
+        for (Job job : inOrderOfEnds(newestFirst)) {
             record(job, migration::lastEnd, keys::contains);
         }
     }
 
     /** A job cannot have ended before an older one was created. If it seems so, the clock was set back, and the order of the jobs counts. */
-    private static List<Task> inOrderOfEnds(Collection<Task> newestFirst) {
-        List<Task> ordered = new ArrayList<>(newestFirst).reversed();
-        Map<Task, Instant> ends = new HashMap<>();
+    private static List<Job> inOrderOfEnds(Collection<Job> newestFirst) {
+        List<Job> ordered = new ArrayList<>(newestFirst).reversed();
+        Map<Job, Instant> ends = new HashMap<>();
         Instant created = Instant.MIN;
-        for (Task job : ordered) {
+        for (Job job : ordered) {
             created = Collections.max(List.of(created, job.createdAt()));
             ends.put(job, Collections.max(List.of(created, job.finishedAt().orElse(created))));
         }
@@ -124,7 +124,7 @@ public final class ScheduleTable implements TaskDigest {
     }
 
     @Override
-    public void ending(Task job) {
+    public void ending(Job job) {
         if (record(job, EndedRun::of, any -> true)) {
             save();
         }
@@ -139,8 +139,7 @@ public final class ScheduleTable implements TaskDigest {
     }
 
     /** Adds the end of a job to its rows, and tells whether it has any. */
-    private synchronized boolean record(
-            Task job, Function<Task, Optional<EndedRun>> reader, Predicate<String> isWanted) {
+    private synchronized boolean record(Job job, Function<Job, Optional<EndedRun>> reader, Predicate<String> isWanted) {
         try {
             Optional<EndedRun> run = reader.apply(job);
             List<String> keys = run.map(ended -> keysOf(job, ended)).orElse(List.of());
@@ -152,7 +151,7 @@ public final class ScheduleTable implements TaskDigest {
         }
     }
 
-    private List<String> keysOf(Task job, EndedRun run) {
+    private List<String> keysOf(Job job, EndedRun run) {
         Optional<ScheduledJob> leftOut = ScheduledJob.of(job).map(ScheduledJob::recurring);
         List<String> keys = new ArrayList<>();
         recurring.stream()
@@ -168,7 +167,7 @@ public final class ScheduleTable implements TaskDigest {
     }
 
     /** Dates a missed backup at its planned time, so that any later backup clears the failure, even if a member notices the miss only afterwards. */
-    private ScheduleRow add(ScheduleRow row, Task job, EndedRun run) {
+    private ScheduleRow add(ScheduleRow row, Job job, EndedRun run) {
         Optional<EndedRun> missed = PlannedRun.of(job)
                 .filter(planned -> planned.job().kind().makesBackup())
                 .flatMap(planned -> Optional.ofNullable(timings.get(planned.job()))

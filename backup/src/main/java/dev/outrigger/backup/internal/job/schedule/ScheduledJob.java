@@ -7,15 +7,15 @@ import dev.outrigger.backup.internal.job.CleanupTask;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.VerifyTask;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.JobType;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PlannedTimes;
 import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.store.S3Location;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -117,7 +117,7 @@ public record ScheduledJob(Kind kind, Location location) {
     }
 
     /** Returns the job that a task of the schedule will start; empty for other tasks. */
-    public static Optional<ScheduledJob> of(Task task) {
+    public static Optional<ScheduledJob> of(Job task) {
         return PlannedRun.of(task).map(PlannedRun::job);
     }
 
@@ -130,7 +130,7 @@ public record ScheduledJob(Kind kind, Location location) {
      * Tells whether a job does all the work of this one, whoever has requested it. The test restore of a backup that an operator has chosen counts
      * only if it shows that test restores work again.
      */
-    public boolean isDoneBy(Task job) {
+    public boolean isDoneBy(Job job) {
         return switch (kind.type.findInput(job).orElse(null)) {
             case BackupRequest request ->
                 request.location().equals(location) && request.tables().isEmpty();
@@ -144,7 +144,7 @@ public record ScheduledJob(Kind kind, Location location) {
     }
 
     /** Returns the jobs that do the work of this one now, or wait to do it. */
-    public Stream<Task> unfinished(Collection<Task> jobs) {
+    public Stream<Job> unfinished(Collection<Job> jobs) {
         return jobs.stream().filter(job -> !job.state().isFinal() && isDoneBy(job));
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.series.SeriesBases;
@@ -12,7 +13,6 @@ import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskContext;
 import java.io.IOException;
 import java.util.Collection;
@@ -45,13 +45,13 @@ public final class AlreadyWrittenShards {
      *
      * @param jobs that write shards, the newest first
      */
-    static AlreadyWrittenShards of(Stream<Task> jobs, ShardBackupRequest request) {
+    static AlreadyWrittenShards of(Stream<Job> jobs, ShardBackupRequest request) {
         return of(jobs.filter(job -> job.state().isFinal())
                 .flatMap(job -> written(job, request))
                 .toList());
     }
 
-    private static Stream<WrittenShard> written(Task job, ShardBackupRequest request) {
+    private static Stream<WrittenShard> written(Job job, ShardBackupRequest request) {
         ShardBackupRequest earlier = ShardBackupHandler.requestOf(job);
         if (!earlier.isSameBackup(request)
                 || !earlier.table().equals(request.table())

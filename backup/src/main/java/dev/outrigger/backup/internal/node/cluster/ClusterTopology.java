@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.job.RestoreService;
 import dev.outrigger.backup.internal.job.RestoreTask;
 import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.schedule.BackupScheduler;
 import dev.outrigger.backup.internal.job.schedule.ScheduleTable;
 import dev.outrigger.backup.internal.job.schedule.SharedSchedule;
@@ -26,7 +27,6 @@ import dev.outrigger.concurrent.RepeatingThread;
 import dev.outrigger.http.Route;
 import dev.outrigger.log.Log;
 import dev.outrigger.ops.SidecarContext;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskOptions;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -154,7 +154,7 @@ public final class ClusterTopology implements Topology {
     }
 
     @Override
-    public Optional<Location> writesTo(Task job) {
+    public Optional<Location> writesTo(Job job) {
         return ShardTask.JOB
                 .findInput(job)
                 .map(request -> Location.parse(request.location()))

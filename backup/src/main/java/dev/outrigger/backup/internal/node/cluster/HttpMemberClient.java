@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.context.ParallelCalls;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.Job.StoreFault;
 import dev.outrigger.backup.internal.job.queue.TaskConflictException;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
@@ -23,8 +25,6 @@ import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.Task.StoreFault;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.text.IoCause;
 import java.io.IOException;
@@ -148,7 +148,7 @@ public final class HttpMemberClient implements MemberClient {
     @Override
     public Progress poll(NodeAddress member, ShardBackupRequest request, String job) throws IOException {
         if (member.equals(placement.self())) {
-            Optional<Task> task = queue.find(new TaskId(job));
+            Optional<Job> task = queue.find(new TaskId(job));
             if (task.isEmpty()) {
                 return UNKNOWN;
             }

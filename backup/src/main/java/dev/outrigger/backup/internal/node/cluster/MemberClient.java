@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.node.cluster;
 
+import dev.outrigger.backup.internal.job.queue.Job.StoreFault;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
@@ -8,7 +9,6 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.Diagnosis;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.task.Task.StoreFault;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
 import java.time.Duration;

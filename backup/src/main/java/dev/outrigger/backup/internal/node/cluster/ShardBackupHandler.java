@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.node.cluster;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
 import dev.outrigger.backup.internal.job.JobServices;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.TaskConflictException;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.UnknownTaskException;
@@ -11,7 +12,6 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,8 +57,8 @@ final class ShardBackupHandler {
      *     lacks the key for a test restore
      * @throws IOException if the thread is interrupted; a failure of the store is left to the job
      */
-    Task submit(ShardBackupRequest request) throws IOException, RejectedRequestException {
-        Optional<Task> known = renewLease(request);
+    Job submit(ShardBackupRequest request) throws IOException, RejectedRequestException {
+        Optional<Job> known = renewLease(request);
         if (known.isPresent()) {
             return known.get();
         }
@@ -66,8 +66,8 @@ final class ShardBackupHandler {
         return enqueue(request);
     }
 
-    private synchronized Optional<Task> renewLease(ShardBackupRequest request) {
-        Optional<Task> known = queue.tasks(ShardTask.typeOf(request))
+    private synchronized Optional<Job> renewLease(ShardBackupRequest request) {
+        Optional<Job> known = queue.tasks(ShardTask.typeOf(request))
                 .filter(task -> requestOf(task).id().equals(request.id()))
                 .findFirst();
         known.filter(job -> !job.state().isFinal()).ifPresent(job -> lastRenewals.put(request.id(), clock.instant()));
@@ -75,7 +75,7 @@ final class ShardBackupHandler {
     }
 
     /** Synchronized, because the same request may arrive twice at the same time. */
-    private synchronized Task enqueue(ShardBackupRequest request) {
+    private synchronized Job enqueue(ShardBackupRequest request) {
         return renewLease(request).orElseGet(() -> {
             cancelEarlier(request);
             lastRenewals.put(request.id(), clock.instant());
@@ -112,7 +112,7 @@ final class ShardBackupHandler {
 
     /** Cancels the jobs of earlier attempts of the same coordinator. Their result is not used, and they would delay this one. */
     private void cancelEarlier(ShardBackupRequest request) {
-        for (Task job : queue.tasks(ShardTask.typeOf(request)).toList()) {
+        for (Job job : queue.tasks(ShardTask.typeOf(request)).toList()) {
             ShardBackupRequest other = requestOf(job);
             if (!job.state().isFinal()
                     && other.isSameBackup(request)
@@ -130,7 +130,7 @@ final class ShardBackupHandler {
         return lastLock;
     }
 
-    static ShardBackupRequest requestOf(Task job) {
+    static ShardBackupRequest requestOf(Job job) {
         return job.input(ShardBackupRequest.class).orElseThrow();
     }
 

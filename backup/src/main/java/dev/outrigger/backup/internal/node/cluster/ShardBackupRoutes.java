@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.node.cluster;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.node.cluster.engine.EngineSource;
 import dev.outrigger.backup.internal.node.http.BackupRequestBody;
 import dev.outrigger.backup.internal.node.http.BackupRoutes;
@@ -17,7 +18,6 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.ops.SidecarContext;
-import dev.outrigger.task.Task;
 import java.io.IOException;
 import java.util.function.Supplier;
 
@@ -128,7 +128,7 @@ final class ShardBackupRoutes {
         request.notes()
                 .operation("backup " + shardRequest.backup() + " of " + shardRequest.table())
                 .backend(shardRequest.location());
-        Task job = shardHandler.submit(shardRequest);
+        Job job = shardHandler.submit(shardRequest);
         return jobResponse.accepted(job, shardRequest.backup(), "running", json -> {});
     }
 }

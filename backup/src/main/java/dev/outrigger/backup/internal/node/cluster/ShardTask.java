@@ -10,7 +10,9 @@ import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ReplicaDigest;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.TaskJobControl;
+import dev.outrigger.backup.internal.job.queue.JobContext;
 import dev.outrigger.backup.internal.job.queue.JobErrors;
+import dev.outrigger.backup.internal.job.queue.JobHandler;
 import dev.outrigger.backup.internal.job.queue.JobSubject;
 import dev.outrigger.backup.internal.job.queue.JobSubject.Role;
 import dev.outrigger.backup.internal.job.queue.JobType;
@@ -24,9 +26,7 @@ import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
-import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskResult;
 import dev.outrigger.text.Sentences;
 import java.io.IOException;
@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  * Writes the requested shards of a backup for its coordinator, which can be this member, or tests their restore. There is only one
  * attempt: the coordinator decides whether and where to try again, and removes the files of this attempt.
  */
-public final class ShardTask implements TaskHandler {
+public final class ShardTask implements JobHandler {
 
     public static final JobType<ShardBackupRequest> JOB = type("backup-shards", "backup");
 
@@ -91,7 +91,7 @@ public final class ShardTask implements TaskHandler {
     }
 
     @Override
-    public TaskResult run(TaskContext context) throws TaskFailure {
+    public TaskResult run(JobContext context) throws TaskFailure {
         ShardBackupRequest request = ShardBackupHandler.requestOf(context.task());
         services.replacement().backupOfOtherMember();
         // Stops the job when its coordinator does not renew the request.
@@ -125,7 +125,7 @@ public final class ShardTask implements TaskHandler {
     }
 
     private ShardBackupResult backUp(
-            TaskContext context, ShardBackupRequest request, BackupRepository repository, TaskJobControl control)
+            JobContext context, ShardBackupRequest request, BackupRepository repository, TaskJobControl control)
             throws Exception {
         Optional<String> refusal = services.policies().restrictions().active().clearRefusal();
         if (refusal.isPresent()) {
@@ -170,7 +170,7 @@ public final class ShardTask implements TaskHandler {
     }
 
     /** Saves what was written for the next request of the same backup. */
-    private static void save(TaskContext context, ShardBackupRequest request, List<WrittenShard> written) {
+    private static void save(JobContext context, ShardBackupRequest request, List<WrittenShard> written) {
         Set<Integer> missing = new TreeSet<>(request.shards());
         written.forEach(shard -> missing.remove(shard.entry().id()));
         try {

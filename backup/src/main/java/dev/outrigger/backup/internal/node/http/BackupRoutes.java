@@ -7,6 +7,8 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.SavedAttemptData;
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.job.result.BackupResult;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.http.Method;
@@ -17,8 +19,6 @@ import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.ops.SidecarContext;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -94,7 +94,7 @@ public final class BackupRoutes {
                 ErrorMapping.parse(() -> BackupRequestBody.of(request, OPERATION, defaults, service::newId));
         jobResponse.requireAccepting();
         request.notes().operation("backup " + body.id()).backend(body.location().toString());
-        Task job = service.submit(body.id(), body.location(), body.tables(), body.rule());
+        Job job = service.submit(body.id(), body.location(), body.tables(), body.rule());
         return jobResponse.respond(
                 job.id(),
                 wait,
@@ -103,7 +103,7 @@ public final class BackupRoutes {
                         job, BackupResult.running(body.id(), job.id()).encode()));
     }
 
-    private static Response ended(BackupId id, Task job) {
+    private static Response ended(BackupId id, Job job) {
         if (job.state() == TaskState.COMPLETED) {
             return Response.json(200, job.result().json().orElse("{}").getBytes(UTF_8));
         }
@@ -118,7 +118,7 @@ public final class BackupRoutes {
     }
 
     /** Returns the document of a backup of which only the job's error is known. */
-    private static byte[] failed(BackupId id, Task job) {
+    private static byte[] failed(BackupId id, Job job) {
         String error =
                 job.state() == TaskState.CANCELED ? "canceled" : job.lastError().orElse("The job has failed.");
         List<TableName> tables = BackupTask.JOB.inputOf(job).tables();

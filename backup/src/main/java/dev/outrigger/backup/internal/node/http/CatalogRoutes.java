@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.job.StoredBackupService;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
 import dev.outrigger.backup.internal.job.VerifyTask;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.schedule.EndedRun;
 import dev.outrigger.backup.internal.job.schedule.LatestBackupCheck;
 import dev.outrigger.backup.internal.operation.catalog.BackupCatalog;
@@ -23,7 +24,6 @@ import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.ops.SidecarContext;
-import dev.outrigger.task.Task;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -160,7 +160,7 @@ public final class CatalogRoutes {
     @FunctionalInterface
     private interface Submission {
 
-        Task submit(BackupId id, Location location) throws Exception;
+        Job submit(BackupId id, Location location) throws Exception;
     }
 
     private Response submit(String type, Request request, Operation operation, Submission job) throws Exception {
@@ -168,7 +168,7 @@ public final class CatalogRoutes {
         Location location = ErrorMapping.parse(() -> defaults.locationInBody(request, operation));
         jobResponse.requireAccepting();
         request.notes().operation(type + " " + id).backend(location.toString());
-        Task submitted = job.submit(id, location);
+        Job submitted = job.submit(id, location);
         return jobResponse.accepted(submitted, id, "running", json -> {});
     }
 
@@ -181,7 +181,7 @@ public final class CatalogRoutes {
         boolean dryRun = checked.isDryRun();
         jobResponse.requireAccepting();
         request.notes().operation("delete " + id).backend(location.toString());
-        Task job = unfinished
+        Job job = unfinished
                 ? storedBackups.deleteUnfinished(id, location, dryRun)
                 : storedBackups.delete(id, location, last, dryRun);
         return jobResponse.accepted(job, id, dryRun ? "running" : "deleting", checked::writeWarnings);
@@ -231,7 +231,7 @@ public final class CatalogRoutes {
         }
     }
 
-    private Response accepted(Task job, DestructiveRequest checked) {
+    private Response accepted(Job job, DestructiveRequest checked) {
         return jobResponse.accepted(
                 job,
                 JsonWriter.object(json -> checked.writeWarnings(

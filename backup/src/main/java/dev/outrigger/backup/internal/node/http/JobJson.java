@@ -2,11 +2,11 @@ package dev.outrigger.backup.internal.node.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.Job.StoreFault;
 import dev.outrigger.backup.internal.job.queue.TaskCodec;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.Task.StoreFault;
 import java.util.Optional;
 
 /** Writes a task as JSON, without its payload and the saved state of its handler. Clients see it as a job. */
@@ -14,16 +14,16 @@ public final class JobJson {
 
     private JobJson() {}
 
-    public static byte[] of(TaskQueue queue, Task task) {
+    public static byte[] of(TaskQueue queue, Job task) {
         return JsonWriter.object(json -> write(json, queue, task));
     }
 
-    static void write(JsonWriter json, TaskQueue queue, Task task) {
+    static void write(JsonWriter json, TaskQueue queue, Job task) {
         write(json, task, queue.waitsForStore(task), task.result().json());
     }
 
     /** @param result the result to show, as JSON */
-    static void write(JsonWriter json, Task task, boolean waitsForStore, Optional<String> result) {
+    static void write(JsonWriter json, Job task, boolean waitsForStore, Optional<String> result) {
         json.field("id", task.id().value())
                 .field("type", task.type())
                 .field("state", task.state().label())

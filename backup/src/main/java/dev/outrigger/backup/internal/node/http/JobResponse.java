@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.node.http;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.UnknownTaskException;
 import dev.outrigger.http.Problem;
@@ -9,7 +10,6 @@ import dev.outrigger.http.Response;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.ops.SidecarContext;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.text.TypedValues;
 import java.time.Duration;
@@ -68,12 +68,12 @@ public final class JobResponse {
     }
 
     /** Returns a response with status 202 and the path of the job. */
-    public Response accepted(Task job, byte[] document) {
+    public Response accepted(Job job, byte[] document) {
         return Response.json(202, document).withHeader("Location", sidecar.adminPath("/jobs/" + job.id()));
     }
 
     /** Returns a response with status 202 for a job that works on one backup: {@code {backup_id, job_id, status}} and further fields. */
-    public Response accepted(Task job, BackupId id, String status, JsonWriter.Part more) {
+    public Response accepted(Job job, BackupId id, String status, JsonWriter.Part more) {
         byte[] document = JsonWriter.object(json -> more.writeTo(json.field("backup_id", id.clientId())
                 .field("job_id", job.id().value())
                 .field("status", status)));
@@ -102,11 +102,11 @@ public final class JobResponse {
      * @param ended creates the response for an ended job, on the ops lane; throws what a handler may throw
      * @param running creates the response for a job that still runs
      */
-    Response respond(TaskId job, Duration wait, Function<Task, Response> ended, Supplier<Response> running) {
+    Response respond(TaskId job, Duration wait, Function<Job, Response> ended, Supplier<Response> running) {
         if (wait.isZero()) {
             return running.get();
         }
-        CompletableFuture<Task> end;
+        CompletableFuture<Job> end;
         try {
             end = queue.whenEnded(job);
         } catch (UnknownTaskException e) {

@@ -1,10 +1,12 @@
 package dev.outrigger.backup.internal.node.http;
 
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.JobSubject;
 import dev.outrigger.backup.internal.job.queue.TaskConflictException;
 import dev.outrigger.backup.internal.job.queue.TaskQuery;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.job.queue.UnknownTaskException;
 import dev.outrigger.http.Handler;
@@ -16,9 +18,7 @@ import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskState;
 import dev.outrigger.text.IoCause;
 import dev.outrigger.text.TypedValues;
 import java.util.List;
@@ -109,13 +109,13 @@ public final class JobRoutes {
                         TypedValues.constant(word, JobSubject.Role.values()).orElseThrow(BAD_ROLE::asException));
         JobTree tree = new JobTree(queue);
         // Reads one job more than the limit to find out whether there is a next page.
-        List<Task> found = queue
+        List<Job> found = queue
                 .list(new TaskQuery(state(query), cursor(query), role.isPresent() ? Integer.MAX_VALUE : limit + 1))
                 .stream()
                 .filter(job -> role.isEmpty() || tree.role(job) == role.get())
                 .limit(limit + 1L)
                 .toList();
-        List<Task> jobs = found.subList(0, Math.min(limit, found.size()));
+        List<Job> jobs = found.subList(0, Math.min(limit, found.size()));
         String next = found.size() > limit ? jobs.get(limit - 1).id().value() : null;
         return Response.json(
                 200,
@@ -133,16 +133,16 @@ public final class JobRoutes {
     }
 
     private Response get(Request request) {
-        Task job = find(request);
+        Job job = find(request);
         return Response.json(200, JsonWriter.object(json -> new JobTree(queue).write(json, job)));
     }
 
-    private Task find(Request request) {
+    private Job find(Request request) {
         return queue.find(pathId(request)).orElseThrow(UNKNOWN::asException);
     }
 
     private Response events(Request request) {
-        Task job = find(request);
+        Job job = find(request);
         OptionalLong lastEventId = lastEventId(request);
         // Browsers reconnect after the last event. The status 204 tells them to stop.
         if (job.state().isFinal() && queue.eventsAfter(job.id(), lastEventId).isEmpty()) {
@@ -168,7 +168,7 @@ public final class JobRoutes {
     }
 
     /** Returns a handler that converts the exceptions of the queue into problem responses. */
-    private Handler changeHandler(Function<TaskId, Task> change) {
+    private Handler changeHandler(Function<TaskId, Job> change) {
         return request -> {
             try {
                 return Response.json(200, JobJson.of(queue, change.apply(pathId(request))));

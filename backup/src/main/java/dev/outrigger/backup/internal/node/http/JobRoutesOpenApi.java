@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.node.http;
 
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.Response;
 import dev.outrigger.json.JsonSchema;
-import dev.outrigger.task.TaskState;
 
 /** Describes the parameters and responses of the job routes for the OpenAPI document. */
 final class JobRoutesOpenApi {

@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.node.http;
 
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.JobSubject;
 import dev.outrigger.backup.internal.job.queue.JobSubject.Role;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,17 +26,17 @@ final class JobTree {
     private final TaskQueue queue;
 
     /** The jobs that can have parts, by their token. Read at the first use. */
-    private @Nullable Map<String, Task> parents;
+    private @Nullable Map<String, Job> parents;
 
     /** The parts by the token of their parent, the newest first. Read at the first use. */
-    private @Nullable Map<String, List<Task>> parts;
+    private @Nullable Map<String, List<Job>> parts;
 
     JobTree(TaskQueue queue) {
         this.queue = queue;
     }
 
     /** A part of another member's job is in the background, and a routine job comes to the fore when it has trouble. */
-    Role role(Task job) {
+    Role role(Job job) {
         Role usual = queue.subjectOf(job).role();
         if (usual == Role.PART) {
             return parent(job).isPresent() ? Role.PART : Role.BACKGROUND;
@@ -47,7 +47,7 @@ final class JobTree {
     }
 
     /** Writes the fields of a job, and those of {@code backup_id, location, table, dry_run, parent_id, part_count, parts} that apply to it. */
-    void write(JsonWriter json, Task job) {
+    void write(JsonWriter json, Job job) {
         JobJson.write(json, queue, job);
         JobSubject subject = queue.subjectOf(job);
         subject.backup().ifPresent(id -> json.field("backup_id", id.clientId()));
@@ -57,9 +57,9 @@ final class JobTree {
             json.field("dry_run", true);
         }
         parent(job).ifPresent(parent -> json.field("parent_id", parent.id().value()));
-        List<Task> all = partsOf(job);
+        List<Job> all = partsOf(job);
         if (!all.isEmpty()) {
-            List<Task> first = all.stream()
+            List<Job> first = all.stream()
                     .sorted(Comparator.comparing(part -> part.state() == TaskState.COMPLETED))
                     .limit(MAX_PARTS)
                     .toList();
@@ -67,7 +67,7 @@ final class JobTree {
         }
     }
 
-    private void writePart(JsonWriter json, Task part) {
+    private void writePart(JsonWriter json, Job part) {
         json.field("id", part.id().value())
                 .field(
                         "table",
@@ -76,13 +76,13 @@ final class JobTree {
                 .field("last_error", part.lastError().orElse(null));
     }
 
-    private Optional<Task> parent(Task job) {
+    private Optional<Job> parent(Job job) {
         if (!isPart(job)) {
             return Optional.empty();
         }
         if (parents == null) {
             parents = new HashMap<>();
-            for (Task task : queue.tasks()) {
+            for (Job task : queue.tasks()) {
                 if (!isPart(task)) {
                     parents.putIfAbsent(token(task), task);
                 }
@@ -91,13 +91,13 @@ final class JobTree {
         return Optional.ofNullable(parents.get(token(job)));
     }
 
-    private List<Task> partsOf(Task job) {
+    private List<Job> partsOf(Job job) {
         if (isPart(job)) {
             return List.of();
         }
         if (parts == null) {
             parts = new HashMap<>();
-            for (Task task : queue.tasks()) {
+            for (Job task : queue.tasks()) {
                 if (isPart(task)) {
                     parts.computeIfAbsent(token(task), token -> new ArrayList<>())
                             .add(task);
@@ -107,11 +107,11 @@ final class JobTree {
         return parts.getOrDefault(token(job), List.of());
     }
 
-    private boolean isPart(Task job) {
+    private boolean isPart(Job job) {
         return queue.subjectOf(job).role() == Role.PART;
     }
 
-    private String token(Task job) {
+    private String token(Job job) {
         return queue.subjectOf(job).token().orElse(job.id().value());
     }
 }

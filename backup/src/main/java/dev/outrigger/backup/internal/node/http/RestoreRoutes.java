@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.RestoreService;
 import dev.outrigger.backup.internal.job.StoredBackupService;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.result.TableResults;
 import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
 import dev.outrigger.backup.internal.operation.restore.RestoreMode;
@@ -19,7 +20,6 @@ import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import dev.outrigger.ops.SidecarContext;
-import dev.outrigger.task.Task;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -196,11 +196,11 @@ public final class RestoreRoutes {
             return Response.json(
                     200, TableResults.ofDryRun(preview, "checked").encode(json -> json.nullField("job_id"), findings));
         }
-        Task job = storedBackups.verify(restore.backup(), restore.location());
+        Job job = storedBackups.verify(restore.backup(), restore.location());
         return accepted(job, TableResults.ofDryRun(preview, "triggered"), findings);
     }
 
-    private Response accepted(Task job, TableResults tables, JsonWriter.Part more) {
+    private Response accepted(Job job, TableResults tables, JsonWriter.Part more) {
         return jobResponse.accepted(
                 job, tables.encode(json -> json.field("job_id", job.id().value()), more));
     }

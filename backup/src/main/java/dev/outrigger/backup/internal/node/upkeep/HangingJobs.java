@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.node.upkeep;
 
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskProgress;
-import dev.outrigger.task.TaskState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,18 +23,18 @@ final class HangingJobs {
     /** How far a job has got. This includes its estimate, because nothing else changes while it repeats the work of an earlier attempt. */
     private record Position(TaskId job, long attempt, TaskProgress progress) {
 
-        static Position of(Task job) {
+        static Position of(Job job) {
             return new Position(job.id(), job.fencingToken(), job.progress());
         }
     }
 
     /** Returns a problem for each running job whose position has not changed for {@link #MAX_STANDSTILL}. */
-    synchronized List<UpkeepProblem> find(List<ScheduledJob> recurring, Collection<Task> jobs, long nanoTime) {
+    synchronized List<UpkeepProblem> find(List<ScheduledJob> recurring, Collection<Job> jobs, long nanoTime) {
         Map<Position, Long> before = reachedAt;
         reachedAt = new HashMap<>();
         List<UpkeepProblem> found = new ArrayList<>();
         for (ScheduledJob kind : recurring) {
-            for (Task job : kind.unfinished(jobs)
+            for (Job job : kind.unfinished(jobs)
                     .filter(each -> each.state() == TaskState.RUNNING)
                     .toList()) {
                 long since = before.getOrDefault(Position.of(job), nanoTime);

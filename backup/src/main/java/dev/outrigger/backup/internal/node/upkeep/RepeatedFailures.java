@@ -2,10 +2,10 @@ package dev.outrigger.backup.internal.node.upkeep;
 
 import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.job.queue.Backoff;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.schedule.EndedRun;
 import dev.outrigger.backup.internal.job.schedule.ScheduleRow;
 import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
-import dev.outrigger.task.Task;
 import dev.outrigger.text.TimeText;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +31,7 @@ record RepeatedFailures(ScheduledJob job, ScheduleRow row) {
     static final Duration RETENTION_RETRY = Duration.ofMinutes(30);
 
     /** @param settledUntil failures before this time do not count */
-    Optional<UpkeepProblem> problem(Collection<Task> jobs, Instant settledUntil, AdminApi adminApi) {
+    Optional<UpkeepProblem> problem(Collection<Job> jobs, Instant settledUntil, AdminApi adminApi) {
         return repeatedFailure(settledUntil, adminApi)
                 .or(() -> job.unfinished(jobs)
                         .filter(task -> task.storeFault().isOutage() && isLong(task.waits()))
@@ -43,7 +43,7 @@ record RepeatedFailures(ScheduledJob job, ScheduleRow row) {
     }
 
     /** Tells whether this is retention, and its last job has failed a while ago. */
-    boolean needsCleanup(Collection<Task> jobs, Instant now) {
+    boolean needsCleanup(Collection<Job> jobs, Instant now) {
         return isRetention()
                 && row.last()
                         .filter(run -> run.kind() == EndedRun.Kind.FAILED

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.BackgroundCall;
 import dev.outrigger.backup.internal.context.FindingSource;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.StoredBackupService;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.job.schedule.ScheduleTable;
@@ -13,7 +14,6 @@ import dev.outrigger.backup.store.Location;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
-import dev.outrigger.task.Task;
 import dev.outrigger.text.Sentences;
 import java.time.Duration;
 import java.time.Instant;
@@ -144,7 +144,7 @@ public final class UpkeepCheck implements HealthCheck {
     /** Returns the problems of recurring jobs. Also submits a new cleanup where retention has failed. */
     private List<UpkeepProblem> checkJobs() {
         List<ScheduledJob> recurring = services.policies().paused() ? List.of() : unlessPaused;
-        Collection<Task> jobs = services.queue().tasks();
+        Collection<Job> jobs = services.queue().tasks();
         Instant now = services.backup().clock().instant();
         List<UpkeepProblem> found = new ArrayList<>(
                 hanging.find(recurring, jobs, services.nanoTime().getAsLong()));

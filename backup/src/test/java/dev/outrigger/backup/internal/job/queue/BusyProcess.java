@@ -1,7 +1,5 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
@@ -17,12 +15,12 @@ final class BusyProcess {
                 .type("busy", TaskOptions.defaults(), BusyProcess::work)
                 .build();
         queue.start();
-        Task task = queue.enqueue(TaskRequest.of("busy", ""));
+        Job task = queue.enqueue(TaskRequest.of("busy", ""));
         queue.whenEnded(task.id()).join();
     }
 
     @SuppressWarnings("SystemOut")
-    private static TaskResult work(TaskContext context) {
+    private static TaskResult work(JobContext context) {
         for (int count = 1; !context.isStopping(); count++) {
             context.save(Integer.toString(count));
             print("saved " + count);

@@ -1,7 +1,6 @@
 package dev.outrigger.backup.internal.job.queue;
 
 import dev.outrigger.backup.internal.job.queue.TaskStoreException.Reason;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import java.io.IOException;
 import java.util.List;
@@ -23,17 +22,17 @@ final class FailingTaskStore implements TaskStore {
     }
 
     @Override
-    public List<Task> load() {
+    public List<Job> load() {
         return delegate.load();
     }
 
     @Override
-    public Optional<Task> find(TaskId id) {
+    public Optional<Job> find(TaskId id) {
         return delegate.find(id);
     }
 
     @Override
-    public boolean put(Task task) {
+    public boolean put(Job task) {
         throwIfFailing();
         boolean stored = delegate.put(task);
         if (outOfMemory) {
@@ -44,7 +43,7 @@ final class FailingTaskStore implements TaskStore {
     }
 
     @Override
-    public boolean remove(Task task) {
+    public boolean remove(Job task) {
         throwIfFailing();
         return delegate.remove(task);
     }

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.internal.job.queue.TaskStoreException.Reason;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.OtherProcess;
@@ -41,7 +39,7 @@ class FileTaskStoreTest {
         return parent.resolve("a").resolve("tasks");
     }
 
-    private static Task task(String id) {
+    private static Job task(String id) {
         return TaskTransitions.created(new TaskId(id), TaskRequest.of("backup", "payload of " + id), TIME);
     }
 
@@ -67,7 +65,7 @@ class FileTaskStoreTest {
             assertThat(store.remove(task("one"))).isTrue();
         }
         try (FileTaskStore store = FileTaskStore.open(directory())) {
-            assertThat(store.load()).singleElement().extracting(Task::state).isEqualTo(TaskState.CANCELED);
+            assertThat(store.load()).singleElement().extracting(Job::state).isEqualTo(TaskState.CANCELED);
             assertThat(files()).containsExactly(".lock", "two.json");
             assertThat(PosixFilePermissions.toString(
                             Files.getPosixFilePermissions(directory().resolve("two.json"))))
@@ -78,8 +76,8 @@ class FileTaskStoreTest {
     @Test
     void onlyTheNextVersionIsStored() {
         try (FileTaskStore store = FileTaskStore.open(directory())) {
-            Task first = task("one");
-            Task second = TaskTransitions.canceled(first, TIME);
+            Job first = task("one");
+            Job second = TaskTransitions.canceled(first, TIME);
             assertThat(store.put(second)).isFalse();
             assertThat(store.put(first)).isTrue();
             assertThat(store.put(first)).isFalse();
@@ -205,9 +203,9 @@ class FileTaskStoreTest {
                                         json.field("found", context.saved().orElseThrow())))
                         .build()) {
             queue.start();
-            Task left = queue.list(new TaskQuery(Optional.empty(), Optional.empty(), 1))
+            Job left = queue.list(new TaskQuery(Optional.empty(), Optional.empty(), 1))
                     .get(0);
-            Task done = queue.whenEnded(left.id()).get(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS);
+            Job done = queue.whenEnded(left.id()).get(Timeouts.WAIT_SECONDS, TimeUnit.SECONDS);
             assertThat(done.state()).isEqualTo(TaskState.COMPLETED);
             assertThat(done.attempts()).isEqualTo(2);
             assertThat(done.result().json().orElseThrow()).containsPattern("\"found\":\"([3-9]|[0-9]{2,})\"");

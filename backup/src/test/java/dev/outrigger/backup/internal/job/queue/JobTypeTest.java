@@ -2,10 +2,8 @@ package dev.outrigger.backup.internal.job.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +38,7 @@ class JobTypeTest {
     @Test
     void eachProcessDecodesAPayloadOnce() {
         ManualTaskQueue first = ManualTaskQueue.of(this::withType);
-        Task job = first.queue().enqueue(type.request(7));
+        Job job = first.queue().enqueue(type.request(7));
         assertThat(first.queue().tasks(type).map(type::inputOf)).containsExactly(7);
         assertThat(decoded).containsExactly("7");
 
@@ -55,14 +53,14 @@ class JobTypeTest {
     @Test
     void anUnreadablePayloadCostsOnlyItsOwnJob() {
         ManualTaskQueue otherVersion = ManualTaskQueue.of(builder -> builder);
-        Task damaged = otherVersion.enqueue("count", "seven");
-        Task sound = otherVersion.enqueue("count", "8");
+        Job damaged = otherVersion.enqueue("count", "seven");
+        Job sound = otherVersion.enqueue("count", "8");
 
         ManualTaskQueue manual = otherVersion.reopen(this::withType);
         manual.tick();
 
         assertThat(handled).containsExactly(8);
-        assertThat(manual.queue().tasks(type).map(Task::id)).containsExactly(sound.id());
+        assertThat(manual.queue().tasks(type).map(Job::id)).containsExactly(sound.id());
         assertThat(manual.current(damaged).state()).isEqualTo(TaskState.FAILED);
         assertThat(manual.current(damaged).lastError().orElseThrow()).contains("is damaged", "Request the job again");
         assertThat(manual.current(damaged).payload()).isEqualTo("seven");
@@ -71,7 +69,7 @@ class JobTypeTest {
     @Test
     void anAmendedInputSurvivesARestart() {
         ManualTaskQueue first = ManualTaskQueue.of(this::withType);
-        Task job = first.queue().enqueue(type.request(7));
+        Job job = first.queue().enqueue(type.request(7));
 
         assertThat(first.queue().amend(job.id(), type, number -> number + 1)).isEqualTo(8);
         first.reopen(this::withType).tick();
@@ -87,8 +85,8 @@ class JobTypeTest {
                 throw new IOException("secret");
             });
         }
-        Task own = manual.enqueue("count", "1");
-        Task hosts = manual.enqueue("host", "1");
+        Job own = manual.enqueue("count", "1");
+        Job hosts = manual.enqueue("host", "1");
 
         manual.tick();
 

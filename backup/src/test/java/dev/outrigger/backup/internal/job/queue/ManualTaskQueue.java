@@ -1,7 +1,5 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
@@ -38,7 +36,7 @@ public final class ManualTaskQueue {
     }
 
     /** A handler that records the payload. */
-    private TaskResult recordPayload(TaskContext context) {
+    private TaskResult recordPayload(JobContext context) {
         handledPayloads.add(context.task().payload());
         return TaskResult.none();
     }
@@ -64,7 +62,7 @@ public final class ManualTaskQueue {
         return handledPayloads;
     }
 
-    public Task enqueue(String type, String payload) {
+    public Job enqueue(String type, String payload) {
         return queue.enqueue(TaskRequest.of(type, payload));
     }
 
@@ -77,7 +75,7 @@ public final class ManualTaskQueue {
         queue.tick();
     }
 
-    public Task current(Task task) {
+    public Job current(Job task) {
         return queue.find(task.id()).orElseThrow();
     }
 }

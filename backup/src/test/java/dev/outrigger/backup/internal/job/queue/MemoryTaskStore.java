@@ -1,6 +1,5 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import java.util.HashMap;
 import java.util.List;
@@ -11,21 +10,21 @@ import java.util.Optional;
 final class MemoryTaskStore implements TaskStore {
 
     /** Guarded by this. */
-    private final Map<TaskId, Task> tasks = new HashMap<>();
+    private final Map<TaskId, Job> tasks = new HashMap<>();
 
     @Override
-    public synchronized List<Task> load() {
+    public synchronized List<Job> load() {
         return List.copyOf(tasks.values());
     }
 
     @Override
-    public synchronized Optional<Task> find(TaskId id) {
+    public synchronized Optional<Job> find(TaskId id) {
         return Optional.ofNullable(tasks.get(id));
     }
 
     @Override
-    public synchronized boolean put(Task task) {
-        Task recorded = tasks.get(task.id());
+    public synchronized boolean put(Job task) {
+        Job recorded = tasks.get(task.id());
         if ((recorded == null ? 0 : recorded.version()) != task.version() - 1) {
             return false;
         }
@@ -34,7 +33,7 @@ final class MemoryTaskStore implements TaskStore {
     }
 
     @Override
-    public synchronized boolean remove(Task task) {
+    public synchronized boolean remove(Job task) {
         return tasks.remove(task.id(), task);
     }
 

@@ -3,7 +3,6 @@ package dev.outrigger.backup.internal.job.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskProgress;
@@ -32,7 +31,7 @@ class StoreWaitsTest {
     void theCauseOfAnErrorDecidesAndNotItsText() {
         ManualTaskQueue manual = failingWith(
                 TaskFailure.waiting("Other words.", OUTAGE), TaskFailure.waiting(OUTAGE.describe(), new IOException()));
-        Task task = manual.enqueue("fail", "");
+        Job task = manual.enqueue("fail", "");
 
         manual.tick();
         assertThat(manual.current(task).storeFault().isOutage()).isTrue();
@@ -43,7 +42,7 @@ class StoreWaitsTest {
     @Test
     void theKindOfFailureSurvivesARestart() {
         ManualTaskQueue manual = failingWith(TaskFailure.waiting("Other words.", OUTAGE));
-        Task task = manual.enqueue("fail", "");
+        Job task = manual.enqueue("fail", "");
         manual.tick();
 
         assertThat(manual.reopen(builder -> builder).current(task).storeFault().isOutage())

@@ -2,13 +2,9 @@ package dev.outrigger.backup.internal.job.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
-import dev.outrigger.task.TaskHandler;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,11 +18,11 @@ class TaskCleanupTest {
 
     private final List<String> handled = new ArrayList<>();
 
-    private UnaryOperator<TaskQueueBuilder> type(TaskHandler handler) {
+    private UnaryOperator<TaskQueueBuilder> type(JobHandler handler) {
         return builder -> builder.workers(2).type("copy", TaskOptions.defaults().withCleanupOnCancel(), handler);
     }
 
-    private TaskResult copy(TaskContext context) throws TaskFailure {
+    private TaskResult copy(JobContext context) throws TaskFailure {
         if (context.isStopping()) {
             handled.add("undone " + context.task().payload());
             context.throwIfStopping();
@@ -38,10 +34,10 @@ class TaskCleanupTest {
     @Test
     void aTaskCanceledBetweenTwoAttemptsIsCleanedUpByItsHandlerAtOnce() {
         ManualTaskQueue manual = ManualTaskQueue.of(type(this::copy));
-        Task task = manual.enqueue("copy", "a");
+        Job task = manual.enqueue("copy", "a");
         manual.tick();
 
-        Task canceled = manual.queue().cancel(task.id());
+        Job canceled = manual.queue().cancel(task.id());
         assertThat(canceled.state()).isEqualTo(TaskState.PENDING);
         assertThat(canceled.cancelRequested()).isTrue();
         assertThat(manual.queue().cancel(task.id())).isEqualTo(canceled);
@@ -54,8 +50,8 @@ class TaskCleanupTest {
     @Test
     void aTaskCanceledBeforeItsFirstAttemptIsCleanedUpToo() {
         ManualTaskQueue manual = ManualTaskQueue.of(type(this::copy));
-        Task task = manual.enqueue("copy", "a");
-        CompletableFuture<Task> end = manual.queue().whenEnded(task.id());
+        Job task = manual.enqueue("copy", "a");
+        CompletableFuture<Job> end = manual.queue().whenEnded(task.id());
         manual.queue().cancel(task.id());
         manual.tick();
 
@@ -75,7 +71,7 @@ class TaskCleanupTest {
             return copy(context);
         }));
         self.complete(manual);
-        Task task = manual.enqueue("copy", "a");
+        Job task = manual.enqueue("copy", "a");
         manual.tick();
         manual.tick();
 
@@ -89,7 +85,7 @@ class TaskCleanupTest {
         ManualTaskQueue manual = ManualTaskQueue.of(type(context -> {
             if (context.task().payload().equals("long")) {
                 ManualTaskQueue queue = self.join();
-                Task other = queue.enqueue("copy", "other");
+                Job other = queue.enqueue("copy", "other");
                 queue.queue().cancel(other.id());
                 queue.tick();
                 assertThat(queue.current(other).state()).isEqualTo(TaskState.CANCELED);
@@ -98,7 +94,7 @@ class TaskCleanupTest {
             return copy(context);
         }));
         self.complete(manual);
-        Task task = manual.enqueue("copy", "long");
+        Job task = manual.enqueue("copy", "long");
         manual.tick();
 
         assertThat(handled).containsExactly("undone other");
@@ -108,7 +104,7 @@ class TaskCleanupTest {
     @Test
     void aPendingCleanupRunsAfterACrash() {
         ManualTaskQueue manual = ManualTaskQueue.of(type(this::copy));
-        Task task = manual.enqueue("copy", "a");
+        Job task = manual.enqueue("copy", "a");
         manual.tick();
         manual.queue().cancel(task.id());
 
@@ -125,7 +121,7 @@ class TaskCleanupTest {
             handled.add("asked");
             throw TaskFailure.retryable("the disk is gone");
         }));
-        Task task = manual.enqueue("copy", "a");
+        Job task = manual.enqueue("copy", "a");
         manual.queue().cancel(task.id());
         manual.tick();
         manual.tickAfter(Duration.ofHours(2));

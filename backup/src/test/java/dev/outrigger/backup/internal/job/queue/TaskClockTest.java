@@ -2,7 +2,6 @@ package dev.outrigger.backup.internal.job.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.testing.ManualClock;
 import java.time.Duration;
@@ -45,10 +44,10 @@ class TaskClockTest {
 
     @Test
     void theNewestTaskIsTheFirstAfterARestartWithAnEarlierClock() {
-        Task earlier = manual.enqueue("note", "earlier");
+        Job earlier = manual.enqueue("note", "earlier");
         clock.jump(Duration.ofDays(-1));
         ManualTaskQueue next = manual.reopen(builder -> builder);
-        Task later = next.enqueue("note", "later");
+        Job later = next.enqueue("note", "later");
         assertThat(next.queue().tasks()).containsExactly(later, earlier);
     }
 

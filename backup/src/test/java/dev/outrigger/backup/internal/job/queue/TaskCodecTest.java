@@ -4,8 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.outrigger.task.Task;
-import dev.outrigger.task.Task.StoreFault;
+import dev.outrigger.backup.internal.job.queue.Job.StoreFault;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskRequest;
@@ -27,8 +26,8 @@ class TaskCodecTest {
             "saved":null,"last_error":null,"store_fault":"none","created_at":"2026-11-21T12:00:00.500Z","updated_at":"2026-11-21T12:00:00.500Z",\
             "finished_at":null,"result":null}""";
 
-    private static Task running() {
-        Task created = TaskTransitions.created(
+    private static Job running() {
+        Job created = TaskTransitions.created(
                 new TaskId("a-1"), TaskRequest.of("backup", "{\"a\":\"ä\"}").priority(-3), TIME);
         return TaskTransitions.claimed(created, TIME);
     }
@@ -40,17 +39,17 @@ class TaskCodecTest {
 
     @Test
     void anEncodedTaskIsDecodedToTheSameTask() {
-        Task saved = TaskTransitions.saved(
+        Job saved = TaskTransitions.saved(
                 running(),
                 "half \u0000",
                 TaskProgress.ofPhase("copy").bytes(1, 2).shards(0, 7),
                 TIME);
-        Task done = TaskTransitions.completed(
+        Job done = TaskTransitions.completed(
                 TaskTransitions.rescheduled(saved, "why", StoreFault.LOCAL, TIME, TIME),
                 new TaskResult(Optional.of("{\"b\": [1.50]}")),
                 TIME);
-        for (Task task : new Task[] {running(), saved, done}) {
-            Task read = TaskCodec.decode(TaskCodec.encode(task));
+        for (Job task : new Job[] {running(), saved, done}) {
+            Job read = TaskCodec.decode(TaskCodec.encode(task));
             assertThat(read).usingRecursiveComparison().isEqualTo(task);
         }
     }

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import dev.outrigger.task.TaskStopException;
 import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.ManualClock;
@@ -41,7 +39,7 @@ class TaskCrashTest {
     @Test
     void aRunningTaskContinuesAfterACrash() {
         ManualTaskQueue first = ManualTaskQueue.of(TaskCrashTest::crashing);
-        Task task = first.enqueue("long", "work");
+        Job task = first.enqueue("long", "work");
         first.tick();
         assertThat(first.current(task).state()).isEqualTo(TaskState.RUNNING);
 
@@ -57,9 +55,9 @@ class TaskCrashTest {
         ManualClock time = new ManualClock();
         FileTaskStore old = FileTaskStore.open(directory);
         ManualTaskQueue first = ManualTaskQueue.withStore(old, time, TaskCrashTest::crashing);
-        Task running = first.enqueue("long", "work");
+        Job running = first.enqueue("long", "work");
         first.tick();
-        Task waiting = first.enqueue("long", "more");
+        Job waiting = first.enqueue("long", "more");
         old.close(); // Releases the lock, as the system does after a crash.
 
         try (FileTaskStore store = FileTaskStore.open(directory)) {
@@ -75,7 +73,7 @@ class TaskCrashTest {
     @Test
     void aTaskThatRunsAtEveryCrashFailsAfterItsLastAttempt() {
         ManualTaskQueue manual = ManualTaskQueue.of(TaskCrashTest::crashing);
-        Task task = manual.enqueue("long", "poison");
+        Job task = manual.enqueue("long", "poison");
         for (int attempt = 1; attempt <= 5; attempt++) {
             manual.tick();
             assertThat(manual.current(task).state()).isEqualTo(TaskState.RUNNING);
@@ -95,7 +93,7 @@ class TaskCrashTest {
     @Test
     void aTaskCanceledBeforeTheCrashIsStartedForItsCleanup() {
         ManualTaskQueue first = ManualTaskQueue.of(TaskCrashTest::crashing);
-        Task task = first.enqueue("long", "work");
+        Job task = first.enqueue("long", "work");
         first.tick();
         first.queue().cancel(task.id());
         List<String> cleaned = new ArrayList<>();
@@ -134,11 +132,11 @@ class TaskCrashTest {
             return TaskResult.of(json -> json.field("by", "the stale one"));
         }));
         self.complete(stale);
-        Task task = stale.enqueue("long", "work");
+        Job task = stale.enqueue("long", "work");
         stale.tick();
 
         assertThat(thrown).hasSize(1);
-        Task stored = stale.store().find(task.id()).orElseThrow();
+        Job stored = stale.store().find(task.id()).orElseThrow();
         assertThat(stored.result().json()).hasValue("{\"by\":\"the next\"}");
         assertThat(stored.fencingToken()).isEqualTo(2);
         assertThat(stored.saved()).isEmpty();
@@ -154,7 +152,7 @@ class TaskCrashTest {
                     store.failing = true;
                     return TaskResult.none();
                 }));
-        Task task = manual.enqueue("long", "work");
+        Job task = manual.enqueue("long", "work");
         manual.tick();
         assertThat(manual.current(task).state()).isEqualTo(TaskState.RUNNING);
         assertThatThrownBy(() -> manual.enqueue("note", "refused")).isInstanceOf(TaskStoreException.class);
@@ -185,7 +183,7 @@ class TaskCrashTest {
                             clock.setFailing(true);
                             return TaskResult.none();
                         }));
-        Task task = manual.enqueue("large", "work");
+        Job task = manual.enqueue("large", "work");
         manual.tick();
         assertThat(thrown).hasSize(1);
         clock.setFailing(false);
@@ -223,7 +221,7 @@ class TaskCrashTest {
     @Test
     void aRunningTaskWithoutProgressIsNotWritten() {
         ManualTaskQueue manual = ManualTaskQueue.of(TaskCrashTest::crashing);
-        Task task = manual.enqueue("long", "work");
+        Job task = manual.enqueue("long", "work");
         manual.tick();
         long version = manual.current(task).version();
 

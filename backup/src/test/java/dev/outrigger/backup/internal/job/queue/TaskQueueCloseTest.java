@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException.Reason;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,13 +45,13 @@ class TaskQueueCloseTest {
         return queue;
     }
 
-    private TaskResult hang(TaskContext context) throws InterruptedException {
+    private TaskResult hang(JobContext context) throws InterruptedException {
         started.countDown();
         release.await();
         return TaskResult.none();
     }
 
-    private static TaskState state(TaskQueue queue, Task task) {
+    private static TaskState state(TaskQueue queue, Job task) {
         return queue.find(task.id()).orElseThrow().state();
     }
 
@@ -65,10 +62,10 @@ class TaskQueueCloseTest {
                 .closeTimeout(Duration.ofMillis(50))
                 .type("hangs", ANY, this::hang)
                 .type("works", ANY, context -> TaskResult.none()));
-        Task hung = queue.enqueue(TaskRequest.of("hangs", "1").priority(-1));
+        Job hung = queue.enqueue(TaskRequest.of("hangs", "1").priority(-1));
         started.await();
-        Task second = queue.enqueue(TaskRequest.of("hangs", "2").priority(-1));
-        Task works = queue.enqueue(TaskRequest.of("works", ""));
+        Job second = queue.enqueue(TaskRequest.of("hangs", "2").priority(-1));
+        Job works = queue.enqueue(TaskRequest.of("works", ""));
         await().untilAsserted(() -> assertThat(state(queue, works)).isEqualTo(TaskState.COMPLETED));
         assertThat(state(queue, second)).isEqualTo(TaskState.PENDING);
         assertThat(threads()).contains("outrigger-task-1", "outrigger-task-timer");
@@ -91,10 +88,10 @@ class TaskQueueCloseTest {
             context.throwIfStopping();
             return TaskResult.none();
         }));
-        Task task = queue.enqueue(TaskRequest.of("polite", "").maxAttempts(1));
+        Job task = queue.enqueue(TaskRequest.of("polite", "").maxAttempts(1));
         started.await();
         queue.close();
-        Task stored = store.find(task.id()).orElseThrow();
+        Job stored = store.find(task.id()).orElseThrow();
         assertThat(stored.state()).isEqualTo(TaskState.PENDING);
         assertThat(stored.attempts()).isZero();
         assertThat(stored.saved()).hasValue("half");
@@ -108,8 +105,8 @@ class TaskQueueCloseTest {
     @Test
     void aClosedQueueRefusesTasksAndEndsPendingFutures() {
         TaskQueue queue = started(TaskQueue.builder(store));
-        Task task = queue.enqueue(TaskRequest.of("any", "").due(java.time.Instant.MAX));
-        CompletableFuture<Task> end = queue.whenEnded(task.id());
+        Job task = queue.enqueue(TaskRequest.of("any", "").due(java.time.Instant.MAX));
+        CompletableFuture<Job> end = queue.whenEnded(task.id());
         queue.close();
         queue.close();
 
@@ -127,7 +124,7 @@ class TaskQueueCloseTest {
         TaskQueue queue = TaskQueue.builder(store)
                 .type("works", ANY, context -> TaskResult.none())
                 .build();
-        Task task = queue.enqueue(TaskRequest.of("works", ""));
+        Job task = queue.enqueue(TaskRequest.of("works", ""));
         assertThat(threads()).isEmpty();
         queue.start();
         assertThat(queue.whenEnded(task.id()).join().state()).isEqualTo(TaskState.COMPLETED);
@@ -137,7 +134,7 @@ class TaskQueueCloseTest {
     @Test
     void aDelayedTaskStartsByItself() {
         TaskQueue queue = started(TaskQueue.builder(store).type("works", ANY, context -> TaskResult.none()));
-        Task task = queue.enqueue(
+        Job task = queue.enqueue(
                 TaskRequest.of("works", "").due(java.time.Instant.now().plusMillis(50)));
         assertThat(queue.whenEnded(task.id()).join().state()).isEqualTo(TaskState.COMPLETED);
         queue.close();

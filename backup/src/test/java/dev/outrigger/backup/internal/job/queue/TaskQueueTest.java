@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException.Reason;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,14 +29,14 @@ class TaskQueueTest {
     void aTaskRunsOnceAndHasAResult() {
         ManualTaskQueue manual = ManualTaskQueue.of(builder ->
                 builder.type("count", ANY, context -> TaskResult.of(json -> json.field("bytes", 7L))));
-        Task task = manual.enqueue("count", "{}");
+        Job task = manual.enqueue("count", "{}");
         assertThat(task.state()).isEqualTo(TaskState.PENDING);
         assertThat(task.id().value()).matches("[0-9a-f]{12}-[0-9a-f]{4}-[0-9a-f]{16}");
 
         manual.tickAfter(Duration.ofSeconds(1));
         manual.tickAfter(Duration.ofHours(2));
 
-        Task done = manual.current(task);
+        Job done = manual.current(task);
         assertThat(done.state()).isEqualTo(TaskState.COMPLETED);
         assertThat(done.attempts()).isEqualTo(1);
         assertThat(done.result().json()).hasValue("{\"bytes\":7}");
@@ -71,7 +69,7 @@ class TaskQueueTest {
             startTimes.add(context.task().updatedAt().getEpochSecond());
             throw TaskFailure.retryable("the bucket does not answer", new IOException("secret detail"));
         }));
-        Task task = manual.enqueue("bad", "");
+        Job task = manual.enqueue("bad", "");
         manual.tick();
         assertThat(manual.current(task).state()).isEqualTo(TaskState.PENDING);
         assertThat(manual.current(task).lastError()).hasValue("the bucket does not answer");
@@ -96,7 +94,7 @@ class TaskQueueTest {
             mayWait.set(context.mayWait());
             throw TaskFailure.waiting("the store does not answer", new IOException("secret detail"));
         }));
-        Task task = manual.enqueue("patient", "");
+        Job task = manual.enqueue("patient", "");
         manual.tick();
         assertThat(manual.current(task).state()).isEqualTo(TaskState.PENDING);
         assertThat(manual.current(task).attempts()).isZero();
@@ -127,7 +125,7 @@ class TaskQueueTest {
             }
             throw TaskFailure.retryable("the disk failed");
         }));
-        Task task = manual.enqueue("bad", "");
+        Job task = manual.enqueue("bad", "");
         manual.tick();
         for (int minute = 0; minute < 20; minute++) {
             manual.tickAfter(Duration.ofMinutes(1));
@@ -154,8 +152,8 @@ class TaskQueueTest {
                 .type("broken", ANY, context -> {
                     throw new StackOverflowError("deep in /secret/path");
                 }));
-        Task bad = manual.enqueue("bad", "");
-        Task broken = manual.enqueue("broken", "");
+        Job bad = manual.enqueue("bad", "");
+        Job broken = manual.enqueue("broken", "");
         manual.enqueue("note", "after them");
         manual.tick();
 
@@ -171,7 +169,7 @@ class TaskQueueTest {
         ManualTaskQueue manual = ManualTaskQueue.of(builder -> builder.type("odd", ANY, context -> {
             throw new IllegalStateException("/secret/path");
         }));
-        Task task = manual.enqueue("odd", "");
+        Job task = manual.enqueue("odd", "");
         manual.tick();
 
         assertThat(manual.current(task).state()).isEqualTo(TaskState.PENDING);
@@ -190,7 +188,7 @@ class TaskQueueTest {
             }
             return TaskResult.none();
         }));
-        Task task = manual.enqueue("large", "");
+        Job task = manual.enqueue("large", "");
         manual.tick();
         for (int attempt = 1; attempt <= 9; attempt++) {
             manual.tickAfter(Duration.ofMinutes(5));
@@ -211,7 +209,7 @@ class TaskQueueTest {
     void aChangeThatWasStoredWithoutMemoryForItsEndIsFoundByTheNextOne() {
         FailingTaskStore store = new FailingTaskStore();
         ManualTaskQueue manual = ManualTaskQueue.withStore(store, new ManualClock(), builder -> builder);
-        Task task = manual.enqueue("note", "a");
+        Job task = manual.enqueue("note", "a");
         store.outOfMemory = true;
         assertThatThrownBy(manual::tick).isInstanceOf(OutOfMemoryError.class);
         manual.tick();
@@ -223,7 +221,7 @@ class TaskQueueTest {
     @Test
     void aTaskOfAnUnknownTypeFailsAndAffectsNoOther() {
         ManualTaskQueue manual = ManualTaskQueue.of(builder -> builder);
-        Task strange = manual.enqueue("of-the-future", "");
+        Job strange = manual.enqueue("of-the-future", "");
         manual.enqueue("note", "known");
         manual.tick();
 
@@ -254,7 +252,7 @@ class TaskQueueTest {
     @Test
     void aWaitingTaskIsCanceledAtOnce() {
         ManualTaskQueue manual = ManualTaskQueue.of(builder -> builder);
-        Task task = manual.enqueue("note", "never");
+        Job task = manual.enqueue("note", "never");
 
         assertThat(manual.queue().cancel(task.id()).state()).isEqualTo(TaskState.CANCELED);
         assertThat(manual.queue().cancel(task.id()).state()).isEqualTo(TaskState.CANCELED);
@@ -269,7 +267,7 @@ class TaskQueueTest {
         ManualTaskQueue manual = ManualTaskQueue.of(builder -> builder.type("long", ANY, context -> {
             context.throwIfStopping();
             stopping.add(context.isStopping());
-            Task asked = self.join().cancel(context.task().id());
+            Job asked = self.join().cancel(context.task().id());
             assertThat(asked.state()).isEqualTo(TaskState.RUNNING);
             assertThat(asked.cancelRequested()).isTrue();
             stopping.add(context.isStopping());
@@ -278,7 +276,7 @@ class TaskQueueTest {
             return TaskResult.none();
         }));
         self.complete(manual.queue());
-        Task task = manual.enqueue("long", "");
+        Job task = manual.enqueue("long", "");
         manual.tick();
 
         assertThat(stopping).containsExactly(false, true);
@@ -294,7 +292,7 @@ class TaskQueueTest {
             return TaskResult.none();
         }));
         self.complete(manual.queue());
-        Task task = manual.enqueue("fast", "");
+        Job task = manual.enqueue("fast", "");
         manual.tick();
 
         assertThat(manual.current(task).state()).isEqualTo(TaskState.COMPLETED);
@@ -310,13 +308,13 @@ class TaskQueueTest {
             attempts.add(context.task().attempts());
             throw TaskFailure.terminal("cannot");
         }));
-        Task task = manual.enqueue("bad", "");
+        Job task = manual.enqueue("bad", "");
         assertThatThrownBy(() -> manual.queue().retry(task.id()))
                 .isInstanceOf(TaskConflictException.class)
                 .hasMessage(
                         "The state of the job is pending. Only a job that has failed or was canceled can be retried.");
         manual.tick();
-        Task retried = manual.queue().retry(task.id());
+        Job retried = manual.queue().retry(task.id());
         assertThat(retried.state()).isEqualTo(TaskState.PENDING);
         assertThat(retried.attempts()).isZero();
         assertThat(retried.finishedAt()).isEmpty();
@@ -333,13 +331,13 @@ class TaskQueueTest {
     void tasksAreRefusedWhenTooManyAreWaiting() {
         ManualTaskQueue manual = ManualTaskQueue.of(builder -> builder.maxPending(2));
         manual.enqueue("note", "1");
-        Task second = manual.enqueue("note", "2");
+        Job second = manual.enqueue("note", "2");
         assertThatThrownBy(() -> manual.enqueue("note", "3"))
                 .isInstanceOfSatisfying(
                         TaskRefusedException.class, e -> assertThat(e.reason()).isEqualTo(Reason.FULL))
                 .hasMessage("The node takes no further job, since 2 are pending. Try again when some have ended.");
         manual.queue().cancel(second.id());
-        Task third = manual.enqueue("note", "3");
+        Job third = manual.enqueue("note", "3");
         assertThatThrownBy(() -> manual.queue().retry(second.id())).isInstanceOf(TaskRefusedException.class);
         assertThat(manual.current(third).state()).isEqualTo(TaskState.PENDING);
     }
@@ -347,7 +345,7 @@ class TaskQueueTest {
     @Test
     void onlyTheLastEndedTasksAreKept() {
         ManualTaskQueue manual = ManualTaskQueue.of(builder -> builder.historyLimit(2));
-        Task first = manual.enqueue("note", "1");
+        Job first = manual.enqueue("note", "1");
         manual.enqueue("note", "2");
         manual.enqueue("note", "3");
         manual.tick();
@@ -355,7 +353,7 @@ class TaskQueueTest {
         assertThat(manual.queue().find(first.id())).isEmpty();
         assertThat(manual.store().load()).hasSize(2);
         assertThat(manual.queue().list(new TaskQuery(Optional.empty(), Optional.empty(), 9)))
-                .extracting(Task::payload)
+                .extracting(Job::payload)
                 .containsExactly("3", "2");
         assertThat(manual.queue().stats().states())
                 .containsEntry(TaskState.COMPLETED, 2)
@@ -382,10 +380,10 @@ class TaskQueueTest {
     @Test
     void idsSortInOrderEvenWhereTheClockIsSetBack() {
         ManualTaskQueue manual = ManualTaskQueue.of(builder -> builder);
-        Task first = manual.enqueue("note", "1");
-        Task second = manual.enqueue("note", "2");
+        Job first = manual.enqueue("note", "1");
+        Job second = manual.enqueue("note", "2");
         manual.clock().advance(Duration.ofHours(-1));
-        Task third = manual.enqueue("note", "3");
+        Job third = manual.enqueue("note", "3");
 
         assertThat(List.of(third.id(), first.id(), second.id()).stream().sorted())
                 .containsExactly(first.id(), second.id(), third.id());

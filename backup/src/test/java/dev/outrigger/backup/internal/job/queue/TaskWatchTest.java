@@ -3,14 +3,11 @@ package dev.outrigger.backup.internal.job.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.job.queue.TaskEvent.Kind;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +24,7 @@ class TaskWatchTest {
     private final List<String> received = new ArrayList<>();
     private final List<Long> ids = new ArrayList<>();
 
-    private ManualTaskQueue running(Consumer<TaskContext> work) {
+    private ManualTaskQueue running(Consumer<JobContext> work) {
         ManualTaskQueue manual = ManualTaskQueue.of(builder -> builder.type("job", ANY, context -> {
             work.accept(context);
             return TaskResult.none();
@@ -56,7 +53,7 @@ class TaskWatchTest {
         }
     };
 
-    private void watch(Task task) {
+    private void watch(Job task) {
         queueReference.join().queue().watch(task.id(), OptionalLong.empty(), listener);
     }
 
@@ -67,7 +64,7 @@ class TaskWatchTest {
             context.progress(TaskProgress.ofPhase("copy").bytes(1, 9));
             context.progress(TaskProgress.ofPhase("copy").bytes(9, 9));
         });
-        Task task = manual.enqueue("job", "");
+        Job task = manual.enqueue("job", "");
         watch(task);
         manual.tick();
 
@@ -108,7 +105,7 @@ class TaskWatchTest {
                 context.log("line " + line);
             }
         });
-        Task task = manual.enqueue("job", "");
+        Job task = manual.enqueue("job", "");
         watch(task);
         manual.tick();
         long last = ids.get(ids.size() - 1);
@@ -128,7 +125,7 @@ class TaskWatchTest {
     @Test
     void anEndedTaskHasOneEventWithItsStateAndAnEnd() {
         ManualTaskQueue manual = running(context -> {});
-        Task task = manual.enqueue("job", "");
+        Job task = manual.enqueue("job", "");
         manual.tick();
         watch(task);
 
@@ -138,7 +135,7 @@ class TaskWatchTest {
     @Test
     void idsIncreaseOverARestart() {
         ManualTaskQueue manual = running(context -> {});
-        Task task = manual.enqueue("job", "");
+        Job task = manual.enqueue("job", "");
         watch(task);
         manual.clock().advance(Duration.ofMillis(1));
         ManualTaskQueue next = manual.reopen(builder -> builder.type("job", ANY, context -> TaskResult.none()));
@@ -151,7 +148,7 @@ class TaskWatchTest {
     @Test
     void aListenerThatThrowsOrStopsGetsNoMoreEventsAndAffectsNoOther() {
         ManualTaskQueue manual = running(context -> context.log("one"));
-        Task task = manual.enqueue("job", "");
+        Job task = manual.enqueue("job", "");
         manual.queue().watch(task.id(), OptionalLong.empty(), event -> {
             if (event.kind() == Kind.LOG) {
                 throw new NoClassDefFoundError("gone with its class loader");
@@ -182,7 +179,7 @@ class TaskWatchTest {
             throw TaskFailure.terminal("no");
         }));
         queueReference.complete(manual);
-        Task task = manual.enqueue("job", "");
+        Job task = manual.enqueue("job", "");
         watch(task);
         manual.tick();
         received.clear();
@@ -198,7 +195,7 @@ class TaskWatchTest {
     @Test
     void aLongLineIsTruncated() {
         ManualTaskQueue manual = running(context -> context.log("x".repeat(501)));
-        Task task = manual.enqueue("job", "");
+        Job task = manual.enqueue("job", "");
         watch(task);
         manual.tick();
         assertThat(received).contains("log " + "x".repeat(250) + "…" + "x".repeat(249));

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.operation.create.SnapshotAttempts;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ class AlreadyWrittenShardsTest {
                 false,
                 SnapshotAttempts.next(new BackupId("b1")),
                 false);
-        Task earlier = new Task(
+        Job earlier = new Job(
                 new TaskId("t1"),
                 1,
                 ShardTask.JOB.request(request),
@@ -50,7 +50,7 @@ class AlreadyWrittenShardsTest {
                 TaskProgress.NONE,
                 Optional.of("{\"shards\":7}"),
                 Optional.of("interrupted"),
-                Task.StoreFault.NONE,
+                Job.StoreFault.NONE,
                 TaskResult.none(),
                 Instant.EPOCH,
                 Instant.EPOCH,

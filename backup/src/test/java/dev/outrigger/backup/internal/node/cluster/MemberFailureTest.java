@@ -2,6 +2,8 @@ package dev.outrigger.backup.internal.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.Job.StoreFault;
 import dev.outrigger.backup.internal.job.queue.ManualTaskQueue;
 import dev.outrigger.backup.internal.node.http.JobJson;
 import dev.outrigger.backup.store.Diagnosis;
@@ -12,8 +14,6 @@ import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.Task.StoreFault;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskOptions;
 import java.io.IOException;
@@ -34,7 +34,7 @@ class MemberFailureTest {
         ManualTaskQueue manual = ManualTaskQueue.of(builder -> builder.type("job", TaskOptions.defaults(), context -> {
             throw TaskFailure.terminal(message);
         }));
-        Task job = manual.enqueue("job", "");
+        Job job = manual.enqueue("job", "");
         manual.tick();
         return manual.current(job).lastError().orElseThrow();
     }
@@ -70,7 +70,7 @@ class MemberFailureTest {
         ManualTaskQueue manual = ManualTaskQueue.of(builder -> builder.type("job", TaskOptions.defaults(), context -> {
             throw TaskFailure.terminal("No. Ask.", cause);
         }));
-        Task job = manual.enqueue("job", "");
+        Job job = manual.enqueue("job", "");
         manual.tick();
         JsonObject json = JsonReader.object(JobJson.of(manual.queue(), manual.current(job)));
         return new MemberClient.Failed(

@@ -7,6 +7,8 @@ import dev.outrigger.backup.TestRequest;
 import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.CleanupTask;
 import dev.outrigger.backup.internal.job.DroppedTableService;
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.JobContext;
 import dev.outrigger.backup.internal.job.queue.ManualTaskQueue;
 import dev.outrigger.backup.internal.node.cluster.ShardTask;
 import dev.outrigger.http.CompleteResponse;
@@ -20,8 +22,6 @@ import dev.outrigger.http.internal.RouteTable;
 import dev.outrigger.http.internal.RouteTable.RouteMatch;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskProgress;
@@ -45,18 +45,18 @@ class JobRoutesTest {
             }));
     private final RouteTable table = RouteTable.of("", JobRoutes.of(taskQueue.queue(), "/api/v1", () -> draining));
 
-    private static TaskResult backUp(TaskContext context) {
+    private static TaskResult backUp(JobContext context) {
         context.log("table kv");
         context.progress(TaskProgress.ofPhase("shards").bytes(10, 20).shards(1, 2));
         return TaskResult.of(json -> json.field("status", "completed"));
     }
 
-    private static String document(Task task, String state, int attempts, String rest) {
+    private static String document(Job task, String state, int attempts, String rest) {
         return "{\"id\":\"" + task.id() + "\",\"type\":\"" + task.type() + "\",\"state\":\"" + state
                 + "\",\"priority\":0,\"attempts\":" + attempts + ",\"max_attempts\":5,\"waits\":0,\"progress\":" + rest;
     }
 
-    private static String pending(Task task) {
+    private static String pending(Job task) {
         return document(
                 task,
                 "pending",
@@ -65,7 +65,7 @@ class JobRoutesTest {
                         + "\"updated_at\":\"2026-11-21T12:00:00.000Z\",\"finished_at\":null,\"result\":null}");
     }
 
-    private static String ended(Task task, String state, int attempts, String progress, String error, String result) {
+    private static String ended(Job task, String state, int attempts, String progress, String error, String result) {
         return document(
                 task,
                 state,
@@ -75,7 +75,7 @@ class JobRoutesTest {
                         + "\"result\":" + result + "}");
     }
 
-    private static String completed(Task task) {
+    private static String completed(Job task) {
         return ended(
                 task,
                 "completed",
@@ -87,7 +87,7 @@ class JobRoutesTest {
 
     @Test
     void aJobIsShownInItsCurrentState() {
-        Task task = taskQueue.enqueue("backup", "{\"secret\":\"location\"}");
+        Job task = taskQueue.enqueue("backup", "{\"secret\":\"location\"}");
         assertThat(get("/api/v1/jobs/" + task.id())).isEqualTo("200 " + pending(task));
         taskQueue.tick();
         assertThat(get("/api/v1/jobs/" + task.id())).isEqualTo("200 " + completed(task));
@@ -96,10 +96,10 @@ class JobRoutesTest {
     @Test
     void jobsAreListedPageByPageNewestFirst() {
         assertThat(get("/api/v1/jobs")).isEqualTo("200 {\"jobs\":[],\"next\":null}");
-        Task first = taskQueue.enqueue("backup", "");
+        Job first = taskQueue.enqueue("backup", "");
         taskQueue.tick();
-        Task second = taskQueue.enqueue("backup", "");
-        Task third = taskQueue.enqueue("backup", "");
+        Job second = taskQueue.enqueue("backup", "");
+        Job third = taskQueue.enqueue("backup", "");
 
         assertThat(get("/api/v1/jobs?limit=2"))
                 .isEqualTo("200 {\"jobs\":[" + pending(third) + "," + pending(second) + "],\"next\":\"" + second.id()
@@ -122,20 +122,20 @@ class JobRoutesTest {
                 throw TaskFailure.terminal("refused");
             });
         });
-        Task failed = busy.enqueue("dropped-table", "{\"table\":\"kv\",\"location\":\"s3://bucket\"}");
+        Job failed = busy.enqueue("dropped-table", "{\"table\":\"kv\",\"location\":\"s3://bucket\"}");
         busy.tick();
         String request = """
                 {"backup_id":"b1~2","location":"s3://bucket","token":"t1","ordered_at":"2026-11-21T12:00:00Z","scheduled":false}""";
         String part = """
                 {"order_id":"o","backup_id":"b1~2","location":"s3://bucket","token":"t1","run":"r",\
                 "created_at":"2026-11-21T12:00:00Z","table":"kv","shards":[0]}""";
-        Task backup = busy.enqueue("backup", request);
+        Job backup = busy.enqueue("backup", request);
         for (int i = 0; i < 1_000; i++) {
             busy.enqueue("backup-shards", part);
         }
-        Task foreign = busy.enqueue("backup-shards", part.replace("t1", "t2"));
-        Task routine = busy.enqueue("gc", "{\"location\":\"s3://bucket\",\"after_backup\":true}");
-        Task hosts = busy.enqueue("compact", "{\"backup_id\":\"private\"}");
+        Job foreign = busy.enqueue("backup-shards", part.replace("t1", "t2"));
+        Job routine = busy.enqueue("gc", "{\"location\":\"s3://bucket\",\"after_backup\":true}");
+        Job hosts = busy.enqueue("compact", "{\"backup_id\":\"private\"}");
         RouteTable routes = RouteTable.of("", JobRoutes.of(busy.queue(), "", () -> false));
 
         List<JsonObject> main = jobs(routes, "role=main&limit=3");
@@ -190,7 +190,7 @@ class JobRoutesTest {
 
     @Test
     void aPendingJobCanBeCanceledAndRetried() {
-        Task task = taskQueue.enqueue("backup", "");
+        Job task = taskQueue.enqueue("backup", "");
         String path = "/api/v1/jobs/" + task.id();
         assertThat(post(path + "/retry"))
                 .isEqualTo(problem(
@@ -211,7 +211,7 @@ class JobRoutesTest {
 
     @Test
     void aFailedJobHasItsError() {
-        Task task = taskQueue.enqueue("restore", "");
+        Job task = taskQueue.enqueue("restore", "");
         taskQueue.tick();
         assertThat(get("/api/v1/jobs/" + task.id()))
                 .isEqualTo("200 " + ended(task, "failed", 1, NO_PROGRESS, "\"no such backup: b-1\"", "null"));
@@ -219,7 +219,7 @@ class JobRoutesTest {
 
     @Test
     void aDrainingNodeCancelsJobsButRetriesNone() {
-        Task task = taskQueue.enqueue("backup", "");
+        Job task = taskQueue.enqueue("backup", "");
         draining = true;
         assertThat(post("/api/v1/jobs/" + task.id() + "/cancel")).startsWith("200 ");
         assertThat(post("/api/v1/jobs/" + task.id() + "/retry"))
@@ -246,7 +246,7 @@ class JobRoutesTest {
 
     @Test
     void theEventsOfAJobAreSentAsTheyOccur() throws Exception {
-        Task task = taskQueue.enqueue("backup", "");
+        Job task = taskQueue.enqueue("backup", "");
         ReceivedEvents told = subscribe(task, "");
         taskQueue.tick();
 
@@ -280,7 +280,7 @@ class JobRoutesTest {
 
     @Test
     void aClientThatHasSeenTheEndGets204() {
-        Task task = taskQueue.enqueue("backup", "");
+        Job task = taskQueue.enqueue("backup", "");
         taskQueue.tick();
         assertThat(responseText(getRequest("/api/v1/jobs/" + task.id() + "/events")
                         .withOnlyHeader("Last-Event-ID", "1795262400000005")))
@@ -296,7 +296,7 @@ class JobRoutesTest {
             return TaskResult.of(json -> json.field("text", "x".repeat(9_000)));
         }));
         RouteTable routes = RouteTable.of("", JobRoutes.of(chatty.queue(), "", () -> false));
-        Task task = chatty.enqueue("chat", "");
+        Job task = chatty.enqueue("chat", "");
         ReceivedEvents told = new ReceivedEvents();
         String events = "/jobs/" + task.id() + "/events";
         ((EventsResponse) response(routes, getRequest(events)))
@@ -320,7 +320,7 @@ class JobRoutesTest {
         return "id: " + id + "\nevent: " + kind + "\ndata: " + data + "\n\n";
     }
 
-    private ReceivedEvents subscribe(Task task, String seen) throws Exception {
+    private ReceivedEvents subscribe(Job task, String seen) throws Exception {
         TestRequest request = getRequest("/api/v1/jobs/" + task.id() + "/events");
         Response response = response(table, seen.isEmpty() ? request : request.withOnlyHeader("Last-Event-ID", seen));
         ReceivedEvents told = new ReceivedEvents();

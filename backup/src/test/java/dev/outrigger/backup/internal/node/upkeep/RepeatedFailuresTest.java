@@ -6,15 +6,15 @@ import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.job.StoredBackupTaskPayload;
 import dev.outrigger.backup.internal.job.TestRestoreTask;
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.job.schedule.EndedRun;
 import dev.outrigger.backup.internal.job.schedule.ScheduleRow;
 import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
 import dev.outrigger.backup.store.Location;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,12 +36,12 @@ class RepeatedFailuresTest {
         return Instant.EPOCH.plus(Duration.ofDays(number));
     }
 
-    private static Task job(int day, StoredBackupTaskPayload request, TaskState state) {
+    private static Job job(int day, StoredBackupTaskPayload request, TaskState state) {
         return job(day, request, state, TaskProgress.NONE);
     }
 
-    private static Task job(int day, StoredBackupTaskPayload request, TaskState state, TaskProgress progress) {
-        return new Task(
+    private static Job job(int day, StoredBackupTaskPayload request, TaskState state, TaskProgress progress) {
+        return new Job(
                 new TaskId("00000000000" + day + "-0000-0000000000000000"),
                 1,
                 TestRestoreTask.JOB.request(request),
@@ -55,26 +55,26 @@ class RepeatedFailuresTest {
                 progress,
                 Optional.empty(),
                 Optional.of("no space"),
-                Task.StoreFault.NONE,
+                Job.StoreFault.NONE,
                 TaskResult.none(),
                 day(day),
                 day(day),
                 Optional.of(day(day)).filter(any -> state.isFinal()));
     }
 
-    private static Optional<UpkeepProblem> problem(List<Task> newestFirst, Instant settledUntil) {
+    private static Optional<UpkeepProblem> problem(List<Job> newestFirst, Instant settledUntil) {
         return new RepeatedFailures(DAILY, row(newestFirst)).problem(List.of(), settledUntil, AdminApi.withoutPrefix());
     }
 
-    private static ScheduleRow row(List<Task> newestFirst) {
+    private static ScheduleRow row(List<Job> newestFirst) {
         ScheduleRow row = ScheduleRow.EMPTY;
-        for (Task job : newestFirst.reversed()) {
+        for (Job job : newestFirst.reversed()) {
             row = DAILY.isDoneBy(job) ? row.with(EndedRun.of(job).orElseThrow()) : row;
         }
         return row;
     }
 
-    private static Task failed(int day) {
+    private static Job failed(int day) {
         return job(day, SCHEDULED, TaskState.FAILED);
     }
 
@@ -96,8 +96,8 @@ class RepeatedFailuresTest {
     void aJobHangsIfItRunsForADayWithoutProgress() {
         HangingJobs hanging = new HangingJobs();
         long day = Duration.ofDays(1).toNanos();
-        List<Task> first = List.of(job(1, SCHEDULED, TaskState.RUNNING));
-        List<Task> second = List.of(job(2, SCHEDULED, TaskState.RUNNING));
+        List<Job> first = List.of(job(1, SCHEDULED, TaskState.RUNNING));
+        List<Job> second = List.of(job(2, SCHEDULED, TaskState.RUNNING));
 
         assertThat(hanging.find(List.of(DAILY), first, 0)).isEmpty();
         assertThat(hanging.find(List.of(DAILY), second, day)).isEmpty();
@@ -112,7 +112,7 @@ class RepeatedFailuresTest {
 
         for (int days = 0; days < 3; days++) {
             TaskProgress progress = TaskProgress.NONE.remainingSeconds(OptionalLong.of((5 - days) * day.toSeconds()));
-            List<Task> jobs = List.of(job(1, SCHEDULED, TaskState.RUNNING, progress));
+            List<Job> jobs = List.of(job(1, SCHEDULED, TaskState.RUNNING, progress));
 
             assertThat(hanging.find(List.of(DAILY), jobs, days * day.toNanos())).isEmpty();
         }
@@ -120,7 +120,7 @@ class RepeatedFailuresTest {
 
     @Test
     void aRowIsBoundedAndStillTellsSinceWhenTheJobFails() {
-        List<Task> all = new ArrayList<>(List.of(failed(1), job(2, SCHEDULED, TaskState.COMPLETED)));
+        List<Job> all = new ArrayList<>(List.of(failed(1), job(2, SCHEDULED, TaskState.COMPLETED)));
         IntStream.range(3, 40).forEach(day -> all.add(failed(day)));
 
         assertThat(row(all.reversed()).runs()).hasSize(10);

@@ -1,13 +1,13 @@
 package dev.outrigger.backup.tool.simulator;
 
 import dev.outrigger.backup.internal.host.ToolRestore;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.simulator.Choices;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.tool.Run;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.http.Method;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -232,7 +232,7 @@ final class Actions {
                     return request.tables().isEmpty()
                             && node.volume.promised.containsKey(request.id().value());
                 })
-                .map(Task::id)
+                .map(Job::id)
                 .toList();
         Map<String, Table> before = node.volume.read();
         world.log("restore " + backup + " on " + node + tables);
@@ -414,7 +414,7 @@ final class Actions {
             rules.check();
         }
         Map<String, Backup> waiting = Map.copyOf(node.volume.restores);
-        List<Task> newestFirst = new ArrayList<>(node.unfinishedBackups());
+        List<Job> newestFirst = new ArrayList<>(node.unfinishedBackups());
         Collections.reverse(newestFirst); // Otherwise the next one could begin.
         newestFirst.forEach(job -> node.running.send(Method.POST, "/jobs/" + job.id() + "/cancel", "{}"));
         rules.check();

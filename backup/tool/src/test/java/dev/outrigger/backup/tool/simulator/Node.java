@@ -7,16 +7,16 @@ import dev.outrigger.backup.BackupsBuilder;
 import dev.outrigger.backup.RunningBackups;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.internal.host.ToolRestore;
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
 import dev.outrigger.backup.tool.simulator.World.WaitMode;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.settings.Settings;
-import dev.outrigger.task.Task;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -151,7 +151,7 @@ final class Node {
     }
 
     /** Tells whether no job can go on without a step of the history. */
-    boolean isAtRest(List<Task> jobs) {
+    boolean isAtRest(List<Job> jobs) {
         long runningBackups = jobs.stream()
                 .filter(job -> isBackup(job) && job.state() == TaskState.RUNNING)
                 .count();
@@ -169,7 +169,7 @@ final class Node {
                                 && (holdsBackRestores || mayPause || job.type().equals("schedule"))));
     }
 
-    private boolean waitsWithRestore(Task job) {
+    private boolean waitsWithRestore(Job job) {
         return job.type().equals("restore")
                 || (isBackup(job)
                         && job.state() == TaskState.PENDING
@@ -177,7 +177,7 @@ final class Node {
     }
 
     /** Tells whether a job pauses after a failed request, as when a copy of the node has removed its files. Only time ends that. */
-    boolean waitsForStore(List<Task> jobs) {
+    boolean waitsForStore(List<Job> jobs) {
         return !stall.isActive()
                 && jobs.stream()
                         .anyMatch(job -> job.state() == TaskState.PENDING
@@ -186,14 +186,14 @@ final class Node {
                                 : running.isStalled(job));
     }
 
-    private static boolean isBackup(Task job) {
+    private static boolean isBackup(Job job) {
         return job.type().equals("backup");
     }
 
-    List<Task> unfinishedBackups() {
+    List<Job> unfinishedBackups() {
         return running.jobs().stream()
                 .filter(job -> isBackup(job) && !job.state().isFinal())
-                .sorted(Comparator.comparing(Task::id))
+                .sorted(Comparator.comparing(Job::id))
                 .toList();
     }
 
@@ -205,7 +205,7 @@ final class Node {
         return unfinishedBackups().stream().anyMatch(Node::isRequested);
     }
 
-    static boolean isRequested(Task backup) {
+    static boolean isRequested(Job backup) {
         return BackupRequest.decode(backup.payload()).requester() != BackupRequest.Requester.SCHEDULE;
     }
 

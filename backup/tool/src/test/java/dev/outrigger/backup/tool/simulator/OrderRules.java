@@ -2,9 +2,9 @@ package dev.outrigger.backup.tool.simulator;
 
 import static dev.outrigger.backup.tool.simulator.Rules.require;
 
-import dev.outrigger.task.Task;
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +92,7 @@ record OrderRules(World world) {
 
     /** Checks that the restores which have waited for canceled backups have completed, unless their own backup is gone. */
     void checkReleased(Node node, Map<String, Backup> restoresByJob) {
-        for (Task job : node.running.jobs()) {
+        for (Job job : node.running.jobs()) {
             Backup source = restoresByJob.get(job.id().value());
             require(
                     source == null || !source.isVisible() || job.state() == TaskState.COMPLETED,

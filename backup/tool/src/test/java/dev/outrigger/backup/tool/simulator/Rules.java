@@ -1,12 +1,12 @@
 package dev.outrigger.backup.tool.simulator;
 
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.simulator.Violation;
 import dev.outrigger.backup.tool.simulator.World.WaitMode;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -132,7 +132,7 @@ record Rules(World world) {
     }
 
     private void noteRestores(Node node) throws IOException {
-        for (Task job : node.running.jobs()) {
+        for (Job job : node.running.jobs()) {
             Backup backup =
                     job.state().isFinal() ? node.volume.restores.remove(job.id().value()) : null;
             if (backup != null && job.state() == TaskState.COMPLETED) {
@@ -248,7 +248,7 @@ record Rules(World world) {
     }
 
     private void checkOverdue(Node node) {
-        for (Task job : node.unfinishedBackups()) {
+        for (Job job : node.unfinishedBackups()) {
             if (node.restoreStall.isActive() && Node.isRequested(job)) {
                 continue; // Scheduled backups may pass it.
             }

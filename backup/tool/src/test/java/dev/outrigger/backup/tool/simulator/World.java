@@ -1,5 +1,6 @@
 package dev.outrigger.backup.tool.simulator;
 
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.simulator.Choices;
 import dev.outrigger.backup.simulator.Violation;
 import dev.outrigger.backup.spi.BackupPolicy;
@@ -11,7 +12,6 @@ import dev.outrigger.backup.tool.simulator.RestoreRules.Restore;
 import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
-import dev.outrigger.task.Task;
 import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -225,7 +225,7 @@ final class World {
     private void awaitRest(Node node) {
         long asked = node.stall.asked();
         BooleanSupplier isAtRest = () -> {
-            List<Task> jobs = node.running.jobs();
+            List<Job> jobs = node.running.jobs();
             if (node.waitsForStore(jobs)) {
                 clock.advance(Duration.ofSeconds(1));
                 node.wakeUp();

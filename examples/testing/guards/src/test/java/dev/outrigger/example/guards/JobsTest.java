@@ -6,7 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.internal.job.metrics.TaskMetrics;
 import dev.outrigger.backup.internal.job.queue.FileTaskStore;
+import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.job.queue.JobContext;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.job.queue.TaskStore;
 import dev.outrigger.backup.internal.node.http.JobRoutes;
 import dev.outrigger.http.Permission;
@@ -14,13 +17,10 @@ import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricsSource;
 import dev.outrigger.netty.OpsSidecar;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.task.TaskState;
 import dev.outrigger.testing.Http;
 import dev.outrigger.testing.Timeouts;
 import java.io.BufferedReader;
@@ -74,7 +74,7 @@ final class JobsTest {
             .metrics(MetricsSource.of("own", List.of(MetricFamily.gauge("depth", "Depth.", () -> 1))))
             .start();
 
-    private TaskResult copy(TaskContext context) throws InterruptedException {
+    private TaskResult copy(JobContext context) throws InterruptedException {
         context.log("copying " + context.task().payload());
         while (!proceed.await(10, TimeUnit.MILLISECONDS)) {
             context.throwIfStopping();
@@ -89,7 +89,7 @@ final class JobsTest {
         store.close();
     }
 
-    private String path(Task task) {
+    private String path(Job task) {
         return "/api/v1/jobs/" + task.id();
     }
 
@@ -99,7 +99,7 @@ final class JobsTest {
 
     @Test
     void aClientFollowsAJobToItsEnd() throws Exception {
-        Task task = queue.enqueue(TaskRequest.of("copy", "kv"));
+        Job task = queue.enqueue(TaskRequest.of("copy", "kv"));
         URI uri = URI.create("http://127.0.0.1:" + sidecar.address().getPort() + path(task) + "/events");
         HttpRequest request =
                 HttpRequest.newBuilder(uri).header("Authorization", READER).build();
@@ -125,7 +125,7 @@ final class JobsTest {
 
     @Test
     void onlyAWriterCancelsAndRetries() {
-        Task task = queue.enqueue(TaskRequest.of("copy", "kv"));
+        Job task = queue.enqueue(TaskRequest.of("copy", "kv"));
         await().until(() -> state(task) == TaskState.RUNNING);
         assertThat(call("POST", path(task) + "/cancel", READER).statusCode()).isEqualTo(403);
         assertThat(call("POST", path(task) + "/cancel", WRITER).statusCode()).isEqualTo(200);
@@ -138,15 +138,15 @@ final class JobsTest {
         assertThat(call("POST", path(task) + "/cancel", WRITER).statusCode()).isEqualTo(200);
     }
 
-    private TaskState state(Task task) {
+    private TaskState state(Job task) {
         return queue.find(task.id()).orElseThrow().state();
     }
 
     @Test
     void metricsCountTasksByState() {
         proceed.countDown();
-        Task done = queue.enqueue(TaskRequest.of("copy", "kv"));
-        Task strange = queue.enqueue(TaskRequest.of("strange", ""));
+        Job done = queue.enqueue(TaskRequest.of("copy", "kv"));
+        Job strange = queue.enqueue(TaskRequest.of("strange", ""));
         await().until(() -> state(done).isFinal() && state(strange).isFinal());
         await().untilAsserted(
                         () -> assertThat(call("GET", "/metrics", READER).body()).contains("""
@@ -175,7 +175,7 @@ final class JobsTest {
 
     @Test
     void closingTheSidecarClosesTheQueueAndItsEventStreams() throws Exception {
-        Task task = queue.enqueue(TaskRequest.of("copy", "kv"));
+        Job task = queue.enqueue(TaskRequest.of("copy", "kv"));
         await().until(() -> state(task) == TaskState.RUNNING);
         try (Socket socket = new Socket("127.0.0.1", sidecar.address().getPort())) {
             socket.setSoTimeout((int) Timeouts.WAIT.toMillis());

@@ -6,7 +6,9 @@ import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreService;
 import dev.outrigger.backup.internal.job.RestoreTask;
+import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException;
+import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.job.queue.TaskStoreException;
 import dev.outrigger.backup.internal.operation.restore.MissingTables;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
@@ -18,8 +20,6 @@ import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.health.internal.JobPauses;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.Task;
-import dev.outrigger.task.TaskState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +92,7 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
     }
 
     @Override
-    public Task submit(RestorePlan plan) throws IOException, RejectedRequestException {
+    public Job submit(RestorePlan plan) throws IOException, RejectedRequestException {
         submitting.add(plan.restore());
         try {
             return planner.publish(plan, () -> enqueue(plan.restore()));
@@ -101,7 +101,7 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
         }
     }
 
-    private Task enqueue(RestoreId restore) {
+    private Job enqueue(RestoreId restore) {
         return RestoreTask.enqueue(services.queue(), restore);
     }
 
@@ -178,12 +178,12 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
 
     @Override
     public boolean isCanceled(RestoreId restore) {
-        List<Task> jobs = jobs(restore);
+        List<Job> jobs = jobs(restore);
         return !jobs.isEmpty() && jobs.stream().allMatch(ClusterRestores::wasCanceled);
     }
 
     /** Only a job that has failed by itself leaves its restore running. A canceled job fails if it cannot cancel its plan. */
-    private static boolean wasCanceled(Task job) {
+    private static boolean wasCanceled(Job job) {
         return job.state().isFinal() && (job.state() != TaskState.FAILED || job.cancelRequested());
     }
 
@@ -215,7 +215,7 @@ public final class ClusterRestores implements RestoreService.Coordinator, Reconc
         services.protection().end(plan.location(), plan.backup(), plan.restore(), plan.outcome());
     }
 
-    private List<Task> jobs(RestoreId restore) {
+    private List<Job> jobs(RestoreId restore) {
         return RestoreTask.jobs(services.queue(), restore);
     }
 }

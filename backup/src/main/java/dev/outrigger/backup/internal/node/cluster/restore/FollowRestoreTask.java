@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.node.cluster.restore;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.job.RestoreTask;
 import dev.outrigger.backup.internal.job.TaskJobControl;
+import dev.outrigger.backup.internal.job.queue.JobContext;
 import dev.outrigger.backup.internal.job.queue.WaitPhase;
 import dev.outrigger.backup.internal.operation.restore.PlannedTable;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
@@ -11,7 +12,6 @@ import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.log.Log;
-import dev.outrigger.task.TaskContext;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskResult;
@@ -42,7 +42,7 @@ public final class FollowRestoreTask extends RestoreTask {
     /** The job looks for obstacles once in so many poll intervals: every 10 s. */
     private static final int POLLS_PER_CHECK = 20;
 
-    private final TaskContext task;
+    private final JobContext task;
     private final ClusterRestores restores;
     private final ShardPlacement placement;
     private final Duration pollInterval;
@@ -60,7 +60,7 @@ public final class FollowRestoreTask extends RestoreTask {
     /** @param clock a monotonic clock */
     public FollowRestoreTask(
             JobServices services,
-            TaskContext task,
+            JobContext task,
             ClusterRestores restores,
             ShardPlacement placement,
             Duration pollInterval,

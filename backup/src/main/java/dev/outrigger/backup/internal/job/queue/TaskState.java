@@ -1,4 +1,4 @@
-package dev.outrigger.task;
+package dev.outrigger.backup.internal.job.queue;
 
 import java.util.Locale;
 import java.util.Optional;
