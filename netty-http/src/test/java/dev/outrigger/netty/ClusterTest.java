@@ -462,7 +462,7 @@ final class ClusterTest {
                             + "\"ready\":true,\"restart_safe\":true,\"leading\":0,\"open\":0,\"impaired\":0,\"takes_traffic\":true,\"away\":false},"
                             + "{\"address\":\"b:1\",\"status\":\"up\",\"answers\":true,\"health\":\"unknown\","
                             + "\"ready\":null,\"restart_safe\":null,\"leading\":null,\"open\":null,\"impaired\":null,\"takes_traffic\":null,\"away\":false}]},"
-                            + "\"ready\":true,\"may_write\":true,\"renamed\":[],\"problems\":[],\"short_message\":\"All is well\","
+                            + "\"ready\":true,\"may_write\":true,\"problems\":[],\"short_message\":\"All is well\","
                             + "\"live\":true,\"takes_traffic\":true,\"traffic_reasons\":[]}");
         }
     }
