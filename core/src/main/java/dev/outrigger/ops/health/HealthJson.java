@@ -42,7 +42,7 @@ class HealthJson {
                         JsonSchema.listOf(JsonSchema.string()),
                         "Why the probe fails: starting, draining, gate:NAME, check:NAME, pause:ID, shards or"
                                 + " monitor_stalled. The last means that no check has been scheduled for "
-                                + TimeUnit.NANOSECONDS.toSeconds(ProbeResponseCache.STALLED_NANOS) + " seconds.")
+                                + TimeUnit.NANOSECONDS.toSeconds(MonitorWatchdog.STALLED_NANOS) + " seconds.")
                 .field(
                         "progress",
                         progress.nullable(),
@@ -161,7 +161,7 @@ class HealthJson {
                         "status",
                         JsonSchema.enumOf(HealthStatus.values()),
                         "The node is unhealthy if a critical liveness check fails, or if no check has been scheduled"
-                                + " for " + TimeUnit.NANOSECONDS.toSeconds(ProbeResponseCache.DEAD_NANOS)
+                                + " for " + TimeUnit.NANOSECONDS.toSeconds(MonitorWatchdog.DEAD_NANOS)
                                 + " seconds. It is degraded if another check fails or is degraded, a shard is not"
                                 + " healthy or has no leader, or the shard provider keeps failing.")
                 .field("node_id", JsonSchema.string())

@@ -70,6 +70,7 @@ public final class HealthRoutes {
     private final HealthMonitor monitor;
     private final HealthJson healthJson;
     private final ProbeResponseCache responseCache;
+    private final MonitorWatchdog watchdog;
     private final LongPolls longPolls;
     private final ShardListCache shardListCache;
     private final List<VerdictNotifier> notifiers = new CopyOnWriteArrayList<>();
@@ -83,7 +84,8 @@ public final class HealthRoutes {
         this.nodeId = json.nodeId();
         this.monitor = monitor;
         this.healthJson = json;
-        this.responseCache = new ProbeResponseCache(monitor, healthJson);
+        this.responseCache = new ProbeResponseCache(monitor, healthJson, this::onReport);
+        this.watchdog = new MonitorWatchdog(monitor, responseCache);
         this.longPolls = new LongPolls(responseCache, loop);
         ShardProvider provider = monitor.shardProvider().orElseGet(() -> ShardProvider.of(0, List::of));
         this.shardListCache = new ShardListCache(provider, monitor.hostCalls(), lane, loop, nanoTime);
@@ -106,7 +108,7 @@ public final class HealthRoutes {
             HealthJson json, HealthMonitor monitor, Executor opsLane, EventLoopScheduler loop, LongSupplier nanoTime) {
         HealthRoutes routes = new HealthRoutes(json, monitor, opsLane, loop, nanoTime);
         monitor.addListener(routes.traffic);
-        routes.responseCache.subscribe(routes::onReport);
+        monitor.addListener(routes.responseCache::onReport);
         return routes;
     }
 
@@ -200,7 +202,8 @@ public final class HealthRoutes {
      * @return whether the next call must follow within half a second
      */
     public boolean tick(long runNanos) {
-        boolean late = responseCache.tick(runNanos);
+        responseCache.tick();
+        boolean late = watchdog.tick(runNanos);
         shardListCache.tick();
         HealthReport report = responseCache.latest().report();
         if (report.monitor() != monitorState) {

@@ -54,7 +54,7 @@ class TroubleshootingPageTest {
                 .replace("within 5 seconds", "within 5 seconds<!--SidecarAssembly.FILE_INTERVAL-->")
                 .replace("After 15 seconds", "After 15 seconds<!--ShardPoller.MAX_AGE-->")
                 .replace("engine 30 minutes", "engine 30 minutes<!--ShutdownDeadline.LIMIT-->")
-                .replace("After 1 minute", "After 1 minute<!--ProbeResponseCache.DEAD_NANOS-->")
+                .replace("After 1 minute", "After 1 minute<!--MonitorWatchdog.DEAD_NANOS-->")
                 .replace("only 12 seconds", "only 12 seconds<!--ClusterHealthCheck.NEWLY_AWAY_NANOS-->");
     }
 }
