@@ -70,7 +70,16 @@ final class JmxValues extends ValueWalk<JmxValues.Place> {
 
     void add(Attribute attribute) {
         loss = null;
-        walk(new Place(attribute.getName(), names.top()), attribute.getValue());
+        Object value = attribute.getValue();
+        if (value instanceof Number number) { // Most attributes. This spares each of them the object for its place.
+            try {
+                addNumber(attribute.getName(), names.top(), number.doubleValue());
+            } catch (Throwable e) { // It may be a class of the host.
+                loss = e;
+            }
+        } else {
+            walk(new Place(attribute.getName(), names.top()), value);
+        }
         if (loss != null) {
             lose(attribute.getName(), loss);
         }
@@ -90,22 +99,22 @@ final class JmxValues extends ValueWalk<JmxValues.Place> {
     @Override
     boolean take(Place place, @Nullable Object value) {
         if (value instanceof Number number) {
-            addNumber(place, number.doubleValue());
+            addNumber(place.path, place.row, number.doubleValue());
         } else if (value instanceof Boolean holds) {
-            addNumber(place, holds ? 1 : 0);
+            addNumber(place.path, place.row, holds ? 1 : 0);
         } else if (value instanceof AtomicBoolean holds) {
-            addNumber(place, holds.get() ? 1 : 0);
+            addNumber(place.path, place.row, holds.get() ? 1 : 0);
         } else {
             return value == null || value instanceof String;
         }
         return true;
     }
 
-    private void addNumber(Place place, double value) {
+    private void addNumber(String path, Row row, double value) {
         // Reserves the name for this attribute, even for NaN.
-        BeanMetricNames.Family family = names.family(place.path);
+        BeanMetricNames.Family family = names.family(path);
         if (!Double.isNaN(value)) {
-            samples.add(new Sample(family, place.row.series(), value));
+            samples.add(new Sample(family, row.series(), value));
         }
     }
 
