@@ -191,8 +191,7 @@ final class SidecarConfig {
 
     /** A request would find out too late: a leave drains the node for good before it calls the provider. */
     private void requireOverride(OptionalRoute route, String method, Class<?>... parameters) {
-        if (enabledRoutes.contains(route)
-                && inheritsDefault(cluster.orElseThrow(), method, parameters)) {
+        if (enabledRoutes.contains(route) && inheritsDefault(cluster.orElseThrow(), method, parameters)) {
             throw new IllegalArgumentException("The route " + route + " calls ClusterProvider." + method
                     + ", which the provider does not implement. Override that method, or do not enable the route.");
         }

@@ -124,8 +124,7 @@ final class CheckJson {
         ageOffsets.accept(json.size());
         json.anyField(AGE, last == null ? null : check.age().toMillis());
         ageOffsets.accept(json.size());
-        json.anyField("details", full ? details(check) : null)
-                .field("code", code == null ? null : code.label());
+        json.anyField("details", full ? details(check) : null).field("code", code == null ? null : code.label());
         if (check.excusedBy().isPresent()) {
             json.field("paused_by", check.excusedBy().get().label());
         }

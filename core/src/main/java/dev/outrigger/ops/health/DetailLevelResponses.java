@@ -100,7 +100,8 @@ final class DetailLevelResponses {
         }
         HealthReport report = published.at(Duration.ofNanos(uptimeNanos));
         // The problems of a node that is not ready depend on the time too.
-        boolean onlyAgesDiffer = last.shows(published) && last.response().current().status() == 200;
+        boolean onlyAgesDiffer =
+                last.shows(published) && last.response().current().status() == 200;
         Ready response = onlyAgesDiffer ? last.response().withAgesOf(report) : encodeReady(report);
         ready = new Encoded<>(response, published, uptimeNanos);
     }

@@ -130,7 +130,8 @@ class HealthJson {
         return reasons;
     }
 
-    private static void writeChecks(JsonWriter json, HealthReport report, DetailLevel detailLevel, IntConsumer ageOffsets) {
+    private static void writeChecks(
+            JsonWriter json, HealthReport report, DetailLevel detailLevel, IntConsumer ageOffsets) {
         json.object("checks", checks -> {
             for (CheckReport check : detailLevel.view(report).checks()) {
                 checks.object(

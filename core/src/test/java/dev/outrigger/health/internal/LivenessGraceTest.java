@@ -103,7 +103,13 @@ class LivenessGraceTest {
         ManualClock clock = new ManualClock();
         LivenessGrace grace = new LivenessGrace(pauses, ofMinutes(1).toNanos(), liveness());
         ScheduledCheck check = new ScheduledCheck(
-                "engine", liveness(), engine, new PauseAwareClock(clock, clock), HostCalls.NEVER_PAUSED, StartGrace.none(), grace);
+                "engine",
+                liveness(),
+                engine,
+                new PauseAwareClock(clock, clock),
+                HostCalls.NEVER_PAUSED,
+                StartGrace.none(),
+                grace);
         pauses.attach(clock, HostCalls.NEVER_PAUSED);
         check.startIfDue(clock.getAsLong(), () -> {}).orElseThrow().run();
         check.advance(clock.getAsLong());

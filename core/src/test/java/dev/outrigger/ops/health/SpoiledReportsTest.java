@@ -155,7 +155,11 @@ class SpoiledReportsTest {
                     .memberUp(() -> stateCheck != null && stateCheck.isSelfUp()));
             HealthMonitor monitor = client.monitor.healthMonitor;
             stateCheck = new ClusterStateCheck(
-                    host, new ProviderCallTracker(() -> 0, () -> false), monitor.flawWarnings(), Optional::empty, state -> {});
+                    host,
+                    new ProviderCallTracker(() -> 0, () -> false),
+                    monitor.flawWarnings(),
+                    Optional::empty,
+                    state -> {});
             safety = RestartSafety.reader(host, () -> true, monitor.flawWarnings());
             client.monitor.runDueChecks();
         }

@@ -56,8 +56,10 @@ class ClosedEngineTest {
     private static final Map<String, String> RESTORED = Map.of("1.log", "restored");
 
     private final JobPauses pauses = new JobPauses();
-    private final HealthMonitor monitor =
-            HealthMonitor.builder().pauses(pauses).clocks(() -> 0, InstantSource.system()).build();
+    private final HealthMonitor monitor = HealthMonitor.builder()
+            .pauses(pauses)
+            .clocks(() -> 0, InstantSource.system())
+            .build();
     private final HostCalls calls = monitor.hostCalls();
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();
