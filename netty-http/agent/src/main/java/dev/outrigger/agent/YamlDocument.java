@@ -38,8 +38,8 @@ import org.yaml.snakeyaml.resolver.Resolver;
  */
 final class YamlDocument {
 
-    /** More than the 3 million characters that the exporter reads. */
-    static final int MAX_BYTES = 16 << 20;
+    /** 16 MiB, which is more than the 3 million characters that the exporter reads. */
+    static final int MAX_BYTES = 16777216;
 
     private static final String OTHER_ENCODING =
             "The line has bytes of another encoding, such as UTF-16 or Latin-1. Save the file as UTF-8.";
