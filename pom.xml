@@ -403,7 +403,7 @@
                         <!-- Otherwise it links to pages of our other modules below the URL of the project, where there are none. -->
                         <detectOfflineLinks>false</detectOfflineLinks>
                         <!-- What no host can import. examples/testing/packaging/release.sh compares the rest with the descriptors of the modules. -->
-                        <excludePackageNames>*.internal,*.internal.*,*.accesslog,*.backup.store,*.backup.store.*,*.concurrent,*.library,*.log,*.naming,*.openapi,*.ops.*,*.text,*.version</excludePackageNames>
+                        <excludePackageNames>*.internal,*.internal.*</excludePackageNames>
                         <archive>
                             <manifest>
                                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>

@@ -51,7 +51,7 @@
     <module name="SuppressionSingleFilter">
         <property name="checks" value="MissingJavadocMethod"/>
         <!-- Packages that no host can import: there a name may be enough. -->
-        <property name="files" value="[/\\](examples|internal|accesslog|concurrent|library|log|openapi|store|admin|scrape|jobs|ops[/\\](cluster|health))[/\\]"/>
+        <property name="files" value="[/\\](examples|internal)[/\\]"/>
     </module>
     <!-- MBeans have attributes of the type Date. -->
     <module name="SuppressionSingleFilter">

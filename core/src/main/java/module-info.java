@@ -17,49 +17,28 @@ module dev.outrigger.core {
     exports dev.outrigger.task;
 
     // Only for the other modules of this project. These packages change without notice.
-    exports dev.outrigger.accesslog to
+    exports dev.outrigger.internal.admin to
             dev.outrigger.netty;
-    exports dev.outrigger.cluster.internal to
+    exports dev.outrigger.internal.cluster to
             dev.outrigger.netty;
-    exports dev.outrigger.concurrent to
+    exports dev.outrigger.internal.file to
             dev.outrigger.backup,
             dev.outrigger.netty;
-    exports dev.outrigger.file.internal to
+    exports dev.outrigger.internal.health to
             dev.outrigger.backup,
             dev.outrigger.netty;
-    exports dev.outrigger.health.internal to
+    exports dev.outrigger.internal.http to
             dev.outrigger.backup,
             dev.outrigger.netty;
-    exports dev.outrigger.http.internal to
+    exports dev.outrigger.internal.metrics to
+            dev.outrigger.netty;
+    exports dev.outrigger.internal.probe to
+            dev.outrigger.netty;
+    exports dev.outrigger.internal.runtime to
             dev.outrigger.backup,
             dev.outrigger.netty;
-    exports dev.outrigger.library to
+    exports dev.outrigger.internal.text to
             dev.outrigger.backup,
-            dev.outrigger.netty;
-    exports dev.outrigger.log to
-            dev.outrigger.backup,
-            dev.outrigger.netty;
-    exports dev.outrigger.metrics.internal to
-            dev.outrigger.netty;
-    exports dev.outrigger.openapi to
-            dev.outrigger.netty;
-    exports dev.outrigger.ops.admin to
-            dev.outrigger.netty;
-    exports dev.outrigger.ops.cluster to
-            dev.outrigger.netty;
-    exports dev.outrigger.ops.health to
-            dev.outrigger.netty;
-    exports dev.outrigger.ops.internal to
-            dev.outrigger.backup,
-            dev.outrigger.netty;
-    exports dev.outrigger.ops.scrape to
-            dev.outrigger.netty;
-    exports dev.outrigger.shard.internal to
-            dev.outrigger.backup;
-    exports dev.outrigger.text to
-            dev.outrigger.backup,
-            dev.outrigger.netty;
-    exports dev.outrigger.version to
             dev.outrigger.netty;
 
     requires com.fasterxml.jackson.core;

@@ -9,7 +9,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.node.PrivateKeysCheck;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import dev.outrigger.backup.internal.format.encryption.ParsedRecipients;
 import dev.outrigger.backup.internal.format.encryption.ReloadingIdentities;
 import dev.outrigger.backup.internal.format.encryption.TimedKeyReader;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
-import dev.outrigger.ops.internal.BackupSettings;
+import dev.outrigger.internal.health.BackupSettings;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import java.io.IOException;

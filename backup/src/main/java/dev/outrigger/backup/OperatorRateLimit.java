@@ -1,7 +1,7 @@
 package dev.outrigger.backup;
 
 import dev.outrigger.backup.spi.Throttle;
-import dev.outrigger.text.TypedValues;
+import dev.outrigger.internal.text.TypedValues;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.OptionalLong;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.format.names.WriterName;
-import dev.outrigger.text.TypedValues;
+import dev.outrigger.internal.text.TypedValues;
 
 /** The writer name that an operator has set. */
 final class OperatorWriter {

@@ -1,8 +1,8 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.S3Location;
-import dev.outrigger.library.Library;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.backup.internal.store.S3Location;
+import dev.outrigger.internal.runtime.Library;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.outrigger.backup;
 
 import dev.outrigger.backup.internal.job.queue.JobType;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -2,8 +2,8 @@ package dev.outrigger.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.s3.FakeS3;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.s3.FakeS3;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import static dev.outrigger.backup.TestNode.backupRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.internal.store.MemoryStore;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;

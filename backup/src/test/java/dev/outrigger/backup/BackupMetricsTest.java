@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.store.MemoryStore.Operation;
-import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.http.Method;
-import dev.outrigger.metrics.internal.ExpositionFormat;
+import dev.outrigger.internal.metrics.ExpositionFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

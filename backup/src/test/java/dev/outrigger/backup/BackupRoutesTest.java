@@ -10,12 +10,12 @@ import static dev.outrigger.backup.TestNode.responseText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.host.TableException;
-import dev.outrigger.backup.store.Diagnosis;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.StoreCapabilities;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.StoreFullException;
+import dev.outrigger.backup.internal.store.Diagnosis;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.StoreCapabilities;
+import dev.outrigger.backup.internal.store.StoreException;
+import dev.outrigger.backup.internal.store.StoreFullException;
 import dev.outrigger.health.Lifecycle;
 import dev.outrigger.http.AsyncResponse;
 import dev.outrigger.http.Method;

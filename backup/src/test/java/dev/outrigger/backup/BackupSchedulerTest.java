@@ -5,8 +5,8 @@ import static dev.outrigger.backup.TestNode.jobIdOf;
 import static dev.outrigger.backup.TestNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static dev.outrigger.backup.TestNode.jobIdOf;
 import static dev.outrigger.backup.TestNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.MemoryStore.Operation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -8,12 +8,12 @@ import static dev.outrigger.backup.TestNode.problem;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.MemoryStore.Operation;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.StoreFullException;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.StoreException;
+import dev.outrigger.backup.internal.store.StoreFullException;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;

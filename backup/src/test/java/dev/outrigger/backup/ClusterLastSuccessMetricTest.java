@@ -3,7 +3,7 @@ package dev.outrigger.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.http.Method;
-import dev.outrigger.metrics.internal.ExpositionFormat;
+import dev.outrigger.internal.metrics.ExpositionFormat;
 import java.nio.file.Path;
 import java.util.List;
 import org.awaitility.Awaitility;

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.MemoryStore.Operation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.job.schedule.RunClaim;
 import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.backup.store.Location;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

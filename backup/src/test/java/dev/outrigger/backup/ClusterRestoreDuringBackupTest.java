@@ -6,10 +6,10 @@ import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.backup.internal.store.MemoryStore;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;

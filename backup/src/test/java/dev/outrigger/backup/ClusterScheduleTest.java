@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.metrics.internal.ExpositionFormat;
+import dev.outrigger.internal.metrics.ExpositionFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

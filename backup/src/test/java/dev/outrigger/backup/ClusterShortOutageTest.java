@@ -9,7 +9,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.node.cluster.ShardTask;
-import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.LogCapture;
 import java.nio.file.Path;

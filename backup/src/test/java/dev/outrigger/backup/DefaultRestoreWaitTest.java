@@ -3,11 +3,11 @@ package dev.outrigger.backup;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.MemoryStore;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.health.ReadinessGate;
-import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.internal.health.HealthMonitor;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.TestFiles;

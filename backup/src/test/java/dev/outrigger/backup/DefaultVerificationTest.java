@@ -8,10 +8,10 @@ import static java.time.Duration.ofHours;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.job.queue.TaskState;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;

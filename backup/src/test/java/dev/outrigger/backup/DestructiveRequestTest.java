@@ -11,7 +11,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
 import dev.outrigger.http.Method;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,7 +6,7 @@ import static dev.outrigger.backup.TestNode.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
 import dev.outrigger.testing.NeedsUnix;
 import java.nio.file.Files;
 import java.nio.file.Path;

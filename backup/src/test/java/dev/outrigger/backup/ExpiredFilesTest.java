@@ -2,8 +2,8 @@ package dev.outrigger.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.http.Method;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.store.MemoryStore.Hook;
-import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.MemoryStore.Hook;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BiPredicate;

@@ -3,7 +3,7 @@ package dev.outrigger.backup;
 import static dev.outrigger.backup.TestNode.awaitResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.http.Method;
 import dev.outrigger.testing.NeedsUnix;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static dev.outrigger.backup.Operator.AFTER_RESTORE;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package dev.outrigger.backup;
 import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.RequestRounds;
+import dev.outrigger.backup.internal.store.RequestRounds.Request;
+import dev.outrigger.backup.internal.store.s3.FakeS3;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.RequestRounds;
-import dev.outrigger.backup.store.RequestRounds.Request;
-import dev.outrigger.backup.store.s3.FakeS3;
 import dev.outrigger.testing.StressRun;
 import java.io.IOException;
 import java.nio.file.Path;

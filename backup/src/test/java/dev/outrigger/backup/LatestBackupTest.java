@@ -6,13 +6,13 @@ import static dev.outrigger.backup.TestNode.jobIdOf;
 import static dev.outrigger.backup.TestNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.MemoryStore.Hook;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.MemoryStore.Hook;
-import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.health.HealthResult;
+import dev.outrigger.internal.text.TimeText;
 import dev.outrigger.json.JsonObject;
-import dev.outrigger.text.TimeText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

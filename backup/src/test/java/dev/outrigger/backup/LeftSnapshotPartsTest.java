@@ -3,8 +3,8 @@ package dev.outrigger.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.http.Method;
+import dev.outrigger.internal.file.FileTree;
 import dev.outrigger.testing.TestFiles;
 import dev.outrigger.testing.UndeletableFiles;
 import java.io.IOException;

@@ -8,17 +8,17 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.StoredObject;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.backup.spi.ShardPlacement;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.health.ReadinessGate;
-import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.internal.health.HealthMonitor;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;

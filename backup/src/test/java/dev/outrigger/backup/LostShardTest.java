@@ -10,12 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardPlacement;
-import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.health.ReadinessGate;

@@ -2,11 +2,11 @@ package dev.outrigger.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.metrics.internal.Exposition;
-import dev.outrigger.metrics.internal.ExpositionFormat;
-import dev.outrigger.metrics.internal.MetricsCollector;
-import dev.outrigger.metrics.internal.MetricsSnapshot;
-import dev.outrigger.metrics.internal.model.NameFilter;
+import dev.outrigger.internal.metrics.Exposition;
+import dev.outrigger.internal.metrics.ExpositionFormat;
+import dev.outrigger.internal.metrics.MetricsCollector;
+import dev.outrigger.internal.metrics.MetricsSnapshot;
+import dev.outrigger.internal.metrics.NameFilter;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

@@ -4,13 +4,13 @@ import static dev.outrigger.backup.MissingBackupTest.ACKNOWLEDGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.repository.ObjectStoreFactory;
+import dev.outrigger.backup.internal.store.AllowedLocations;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectStore;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.S3Credentials;
 import dev.outrigger.backup.spi.S3Settings;
-import dev.outrigger.backup.store.AllowedLocations;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
 import dev.outrigger.testing.S3Proxy;
 import dev.outrigger.testing.TestFiles;
 import java.nio.file.Files;

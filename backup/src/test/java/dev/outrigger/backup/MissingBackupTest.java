@@ -7,12 +7,12 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.backup.internal.store.StoredObject;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.MemoryStore.Operation;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;

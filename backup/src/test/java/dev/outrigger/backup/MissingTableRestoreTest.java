@@ -5,8 +5,8 @@ import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.MemoryStore.Operation;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.NeedsUnix;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.internal.directory.TestVolume;
+import dev.outrigger.backup.internal.store.Diagnosis;
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.StoreFaultException;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.Diagnosis;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.StoreFaultException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.ReleasedSample;
 import dev.outrigger.testing.TestFiles;

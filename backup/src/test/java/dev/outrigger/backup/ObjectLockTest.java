@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.outrigger.backup.store.s3.FakeS3;
-import dev.outrigger.backup.store.s3.FakeS3.Answer;
+import dev.outrigger.backup.internal.store.s3.FakeS3;
+import dev.outrigger.backup.internal.store.s3.FakeS3.Answer;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import java.io.IOException;

@@ -9,8 +9,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

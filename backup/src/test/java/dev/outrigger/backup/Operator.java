@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.TaskState;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.StoredObject;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.json.JsonObject;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.job.queue.TaskCodec;
-import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

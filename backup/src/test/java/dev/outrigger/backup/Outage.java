@@ -2,9 +2,9 @@ package dev.outrigger.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.store.MemoryStore.Hook;
-import dev.outrigger.backup.store.MemoryStore.Operation;
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.internal.store.MemoryStore.Hook;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;

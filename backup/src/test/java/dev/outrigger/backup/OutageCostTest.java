@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.context.PieceSettings;
+import dev.outrigger.backup.internal.store.s3.FakeS3;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.s3.FakeS3;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;

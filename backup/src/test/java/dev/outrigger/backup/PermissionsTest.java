@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.outrigger.backup.store.s3.AwsFilesOfUser;
+import dev.outrigger.backup.internal.store.s3.AwsFilesOfUser;
 import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.TmpfsMount;
 import java.nio.file.Files;

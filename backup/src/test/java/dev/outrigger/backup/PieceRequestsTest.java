@@ -3,10 +3,10 @@ package dev.outrigger.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.backup.internal.store.s3.FakeS3;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.s3.FakeS3;
 import dev.outrigger.http.Method;
 import dev.outrigger.testing.AgeKey;
 import dev.outrigger.testing.StressRun;

@@ -9,7 +9,7 @@ import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.node.JobStateStores;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.internal.file.FileTree;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.Seeds;
 import java.io.IOException;

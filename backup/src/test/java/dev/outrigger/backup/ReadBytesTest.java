@@ -10,8 +10,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.http.Method;
+import dev.outrigger.internal.metrics.ExpositionFormat;
 import dev.outrigger.json.JsonObject;
-import dev.outrigger.metrics.internal.ExpositionFormat;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.Throttle;
-import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.internal.file.FileTree;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.Seeds;

@@ -2,7 +2,7 @@ package dev.outrigger.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.ReleasedSample;
 import dev.outrigger.testing.TestFiles;

@@ -3,8 +3,8 @@ package dev.outrigger.backup;
 import static dev.outrigger.backup.TestNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.testing.Releases;

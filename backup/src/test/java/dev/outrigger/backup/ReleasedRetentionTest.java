@@ -7,7 +7,8 @@ import static dev.outrigger.backup.TestNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.directory.DirectoryTables;
-import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.internal.text.TimeText;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.settings.Settings;
@@ -15,7 +16,6 @@ import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.ReleasedSample;
 import dev.outrigger.testing.Releases;
 import dev.outrigger.testing.TestFiles;
-import dev.outrigger.text.TimeText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

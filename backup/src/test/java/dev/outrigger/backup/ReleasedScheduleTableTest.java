@@ -7,7 +7,7 @@ import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.queue.FileTaskStore;
 import dev.outrigger.backup.internal.job.queue.TaskQueue;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.testing.NeedsUnix;

@@ -5,8 +5,8 @@ import static dev.outrigger.backup.TestNode.backupRequest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.store.MemoryStore.Hook;
-import dev.outrigger.backup.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.MemoryStore.Hook;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
 import dev.outrigger.http.Method;
 import dev.outrigger.testing.ReleasedSample;
 import java.io.IOException;

@@ -6,9 +6,9 @@ import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.backup.internal.store.RequestRounds;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.RequestRounds;
 import dev.outrigger.testing.StressRun;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,8 +6,8 @@ import static dev.outrigger.backup.TestNode.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

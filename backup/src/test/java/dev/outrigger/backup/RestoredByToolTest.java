@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.internal.node.JobStateStores;
+import dev.outrigger.backup.internal.store.MemoryStore;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.http.Method;
+import dev.outrigger.internal.file.FileTree;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;

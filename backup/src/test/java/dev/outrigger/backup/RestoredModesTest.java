@@ -7,7 +7,7 @@ import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.internal.file.FileTree;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.TestModes;
 import java.io.IOException;

@@ -8,11 +8,11 @@ import static dev.outrigger.testing.Systems.fileUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.repository.ObjectStoreFactory;
+import dev.outrigger.backup.internal.store.AllowedLocations;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.AllowedLocations;
-import dev.outrigger.backup.store.Location;
 import dev.outrigger.http.Method;
 import java.io.IOException;
 import java.nio.file.Files;

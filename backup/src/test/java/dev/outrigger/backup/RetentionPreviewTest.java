@@ -6,8 +6,8 @@ import static dev.outrigger.backup.TestNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
+import dev.outrigger.backup.internal.store.StoredObject;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.outrigger.backup;
 
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.StoredObject;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.testing.ManualClock;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;

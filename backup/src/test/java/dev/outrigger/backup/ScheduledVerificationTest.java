@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import dev.outrigger.backup.internal.store.MemoryStore;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;
 import java.io.InterruptedIOException;

@@ -2,10 +2,10 @@ package dev.outrigger.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.s3.SeaweedFs;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.S3Credentials;
 import dev.outrigger.backup.spi.S3Settings;
-import dev.outrigger.backup.store.s3.SeaweedFs;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.http.Method;
 import dev.outrigger.json.JsonObject;

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.health.HealthResult;
-import dev.outrigger.ops.internal.BackupSettings;
+import dev.outrigger.internal.health.BackupSettings;
 import dev.outrigger.secrets.SecretValue;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;

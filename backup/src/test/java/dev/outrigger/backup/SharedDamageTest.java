@@ -4,11 +4,11 @@ import static dev.outrigger.backup.TestNode.backupRequest;
 import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.ObjectName;
 import dev.outrigger.http.Method;
+import dev.outrigger.internal.metrics.ExpositionFormat;
 import dev.outrigger.json.JsonObject;
-import dev.outrigger.metrics.internal.ExpositionFormat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

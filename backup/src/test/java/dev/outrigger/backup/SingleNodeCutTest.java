@@ -2,11 +2,11 @@ package dev.outrigger.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.MemoryStore;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.SnapshotAttempt;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
-import dev.outrigger.backup.store.MemoryStore;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

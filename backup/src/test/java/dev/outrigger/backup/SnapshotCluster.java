@@ -3,9 +3,9 @@ package dev.outrigger.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.node.cluster.PeerClient;
+import dev.outrigger.backup.internal.store.MemoryStore;
 import dev.outrigger.backup.spi.PeerAccess;
 import dev.outrigger.backup.spi.SnapshotEngine;
-import dev.outrigger.backup.store.MemoryStore;
 import dev.outrigger.cluster.PeerCredentials;
 import dev.outrigger.http.Method;
 import java.io.IOException;

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.MemoryStore.Operation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -15,7 +15,7 @@ import dev.outrigger.backup.internal.operation.replacement.LineageMigration;
 import dev.outrigger.backup.internal.operation.replacement.LineageTracker;
 import dev.outrigger.backup.internal.operation.replacement.ToolRestores;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.health.ReadinessGate;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.testing.NeedsUnix;

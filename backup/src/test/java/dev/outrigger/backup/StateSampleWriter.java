@@ -5,10 +5,10 @@ import static dev.outrigger.backup.TestNode.backupRequest;
 import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.MemoryStore.Hook;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.MemoryStore.Hook;
-import dev.outrigger.backup.store.MemoryStore.Operation;
-import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.testing.ReleasedSample;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;

@@ -22,7 +22,7 @@ class StatusPageFilesTest {
                     .containsExactlyInAnyOrderElementsOf(listed);
         }
         for (String name : listed) {
-            assertThat(Path.of("../core/src/main/resources/dev/outrigger/ops/admin/page", name))
+            assertThat(Path.of("../core/src/main/resources/dev/outrigger/internal/admin/page", name))
                     .doesNotExist();
             assertThat(Files.readString(DIRECTORY.resolve(name)))
                     .as(name)

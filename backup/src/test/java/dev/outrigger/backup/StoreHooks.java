@@ -1,10 +1,10 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.store.Diagnosis;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.MemoryStore.Hook;
-import dev.outrigger.backup.store.MemoryStore.Operation;
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.internal.store.Diagnosis;
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.MemoryStore.Hook;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.StoreException;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 

@@ -4,10 +4,10 @@ import static dev.outrigger.backup.TestNode.backupRequest;
 import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.MemoryStore.Hook;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.MemoryStore.Hook;
-import dev.outrigger.backup.store.MemoryStore.Operation;
-import dev.outrigger.backup.store.StoreException;
 import dev.outrigger.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

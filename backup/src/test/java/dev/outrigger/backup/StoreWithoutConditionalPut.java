@@ -1,11 +1,11 @@
 package dev.outrigger.backup;
 
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectSink;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.StoreCapabilities;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectSink;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.backup.internal.store.StoreCapabilities;
+import dev.outrigger.backup.internal.store.StoredObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;

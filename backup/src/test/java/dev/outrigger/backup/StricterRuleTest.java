@@ -5,12 +5,12 @@ import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.Diagnosis;
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.StoreFaultException;
+import dev.outrigger.backup.internal.store.StoredObject;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.Diagnosis;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.StoreFaultException;
-import dev.outrigger.backup.store.StoredObject;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.store.AllowedLocations;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.internal.store.AllowedLocations;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.backup.internal.store.MemoryStore;
 import dev.outrigger.http.AsyncResponse;
 import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.Method;

@@ -3,8 +3,8 @@ package dev.outrigger.backup;
 import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.backup.internal.store.ObjectStore;
 
 /** Opens repositories on the stores of tests. */
 public final class TestRepository {

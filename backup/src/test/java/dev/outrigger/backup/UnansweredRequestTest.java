@@ -4,8 +4,8 @@ import static dev.outrigger.backup.TestNode.jobIdOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.outrigger.backup.store.MemoryStore.Operation;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.StoredObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;

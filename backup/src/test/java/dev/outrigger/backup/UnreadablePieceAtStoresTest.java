@@ -2,16 +2,16 @@ package dev.outrigger.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.AllowedLocations;
+import dev.outrigger.backup.internal.store.ExactInputStream;
+import dev.outrigger.backup.internal.store.FileLocation;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.backup.internal.store.file.DirectoryStore;
+import dev.outrigger.backup.internal.store.file.DiskStreams;
+import dev.outrigger.backup.internal.store.s3.FakeS3;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.AllowedLocations;
-import dev.outrigger.backup.store.ExactInputStream;
-import dev.outrigger.backup.store.FileLocation;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.file.DirectoryStore;
-import dev.outrigger.backup.store.file.DiskStreams;
-import dev.outrigger.backup.store.s3.FakeS3;
 import dev.outrigger.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

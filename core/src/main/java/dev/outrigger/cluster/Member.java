@@ -3,7 +3,7 @@ package dev.outrigger.cluster;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.outrigger.cluster.internal.OpsUrls;
+import dev.outrigger.internal.cluster.OpsUrls;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.Collection;

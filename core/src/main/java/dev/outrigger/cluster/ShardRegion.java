@@ -2,7 +2,7 @@ package dev.outrigger.cluster;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.shard.internal.ShardNameCheck;
+import dev.outrigger.internal.health.ShardNameCheck;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.outrigger.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.file.internal.BoundedInput;
-import dev.outrigger.file.internal.FileFailures;
-import dev.outrigger.text.TypedText;
+import dev.outrigger.internal.file.BoundedInput;
+import dev.outrigger.internal.file.FileFailures;
+import dev.outrigger.internal.text.TypedText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

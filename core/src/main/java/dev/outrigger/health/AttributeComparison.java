@@ -1,7 +1,7 @@
 package dev.outrigger.health;
 
-import dev.outrigger.text.InvalidValueException;
-import dev.outrigger.text.TypedValues;
+import dev.outrigger.internal.text.InvalidValueException;
+import dev.outrigger.internal.text.TypedValues;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;

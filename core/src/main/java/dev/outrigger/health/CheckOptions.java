@@ -2,8 +2,8 @@ package dev.outrigger.health;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.health.internal.Preconditions;
-import dev.outrigger.text.Bounds;
+import dev.outrigger.internal.health.Preconditions;
+import dev.outrigger.internal.text.Bounds;
 import java.time.Duration;
 
 /**

@@ -3,7 +3,7 @@ package dev.outrigger.health;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.outrigger.health.internal.DetailSanitizer;
+import dev.outrigger.internal.health.DetailSanitizer;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;

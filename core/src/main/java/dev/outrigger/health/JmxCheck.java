@@ -2,10 +2,10 @@ package dev.outrigger.health;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.health.internal.ExceptionText;
-import dev.outrigger.text.InvalidValueException;
-import dev.outrigger.text.ObjectNames;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.internal.health.ExceptionText;
+import dev.outrigger.internal.text.InvalidValueException;
+import dev.outrigger.internal.text.ObjectNames;
+import dev.outrigger.internal.text.Sentences;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Comparator;

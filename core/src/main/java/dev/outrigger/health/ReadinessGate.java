@@ -1,6 +1,6 @@
 package dev.outrigger.health;
 
-import dev.outrigger.health.internal.MonitoredGate;
+import dev.outrigger.internal.health.MonitoredGate;
 
 /**
  * Makes a node not ready while the host recovers, restores or migrates data. The host opens the gate when the work is

@@ -3,7 +3,7 @@ package dev.outrigger.http;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.file.WatchedResource;
-import dev.outrigger.http.internal.CompositeAuthenticator;
+import dev.outrigger.internal.http.CompositeAuthenticator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

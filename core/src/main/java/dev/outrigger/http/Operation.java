@@ -2,7 +2,7 @@ package dev.outrigger.http;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.concurrent.Lazy;
+import dev.outrigger.internal.runtime.Lazy;
 import dev.outrigger.json.JsonSchema;
 import java.util.ArrayList;
 import java.util.Collections;

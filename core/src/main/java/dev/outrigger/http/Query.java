@@ -1,6 +1,6 @@
 package dev.outrigger.http;
 
-import dev.outrigger.http.internal.PercentDecoding;
+import dev.outrigger.internal.http.PercentDecoding;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

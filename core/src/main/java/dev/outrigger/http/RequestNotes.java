@@ -2,7 +2,7 @@ package dev.outrigger.http;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.text.Bounds;
+import dev.outrigger.internal.text.Bounds;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.outrigger.metrics;
 
-import dev.outrigger.metrics.internal.model.FixedLabels;
+import dev.outrigger.internal.metrics.FixedLabels;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

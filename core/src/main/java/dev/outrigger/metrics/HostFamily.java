@@ -1,6 +1,6 @@
 package dev.outrigger.metrics;
 
-import dev.outrigger.metrics.internal.model.FamilyMetadata;
+import dev.outrigger.internal.metrics.FamilyMetadata;
 import java.util.List;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;

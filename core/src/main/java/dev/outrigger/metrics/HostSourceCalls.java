@@ -1,13 +1,13 @@
 package dev.outrigger.metrics;
 
-import dev.outrigger.metrics.internal.collect.HostCall;
-import dev.outrigger.metrics.internal.collect.SourceCalls;
-import dev.outrigger.metrics.internal.model.FailedFamily;
-import dev.outrigger.metrics.internal.model.Family;
-import dev.outrigger.metrics.internal.model.FamilyMetadata;
-import dev.outrigger.metrics.internal.model.FamilyResult;
-import dev.outrigger.metrics.internal.model.NameFilter;
-import dev.outrigger.metrics.internal.model.RecordedSamples;
+import dev.outrigger.internal.metrics.FailedFamily;
+import dev.outrigger.internal.metrics.Family;
+import dev.outrigger.internal.metrics.FamilyMetadata;
+import dev.outrigger.internal.metrics.FamilyResult;
+import dev.outrigger.internal.metrics.HostCall;
+import dev.outrigger.internal.metrics.NameFilter;
+import dev.outrigger.internal.metrics.RecordedSamples;
+import dev.outrigger.internal.metrics.SourceCalls;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.rules.Rule;
+import dev.outrigger.internal.jmx.Rule;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,10 +2,10 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.rules.BeanCustomizer;
-import dev.outrigger.metrics.internal.rules.BeanSelection;
-import dev.outrigger.metrics.internal.rules.ExporterNaming;
-import dev.outrigger.metrics.internal.rules.RuleSet;
+import dev.outrigger.internal.jmx.BeanCustomizer;
+import dev.outrigger.internal.jmx.BeanSelection;
+import dev.outrigger.internal.jmx.ExporterNaming;
+import dev.outrigger.internal.jmx.RuleSet;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -2,11 +2,11 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.collect.SourceCalls;
-import dev.outrigger.metrics.internal.jmx.JmxCalls;
-import dev.outrigger.metrics.internal.jmx.JmxSelection;
-import dev.outrigger.metrics.internal.jmx.RuleCalls;
-import dev.outrigger.text.ObjectNames;
+import dev.outrigger.internal.jmx.JmxCalls;
+import dev.outrigger.internal.jmx.JmxSelection;
+import dev.outrigger.internal.jmx.RuleCalls;
+import dev.outrigger.internal.metrics.SourceCalls;
+import dev.outrigger.internal.text.ObjectNames;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;

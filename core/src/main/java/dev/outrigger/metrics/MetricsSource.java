@@ -2,8 +2,8 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.collect.NamedSource;
-import dev.outrigger.metrics.internal.collect.SourceCalls;
+import dev.outrigger.internal.metrics.NamedSource;
+import dev.outrigger.internal.metrics.SourceCalls;
 import java.util.List;
 
 /**

@@ -2,9 +2,9 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.clientjava.CollectorListingRegistry;
-import dev.outrigger.metrics.internal.clientjava.PrometheusFamilies;
-import dev.outrigger.metrics.internal.collect.RegistryCalls;
+import dev.outrigger.internal.metrics.CollectorListingRegistry;
+import dev.outrigger.internal.metrics.PrometheusFamilies;
+import dev.outrigger.internal.metrics.RegistryCalls;
 import io.prometheus.metrics.config.PrometheusProperties;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;

@@ -2,16 +2,16 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.model.FailedFamily;
-import dev.outrigger.metrics.internal.model.Family;
-import dev.outrigger.metrics.internal.model.FamilyMetadata;
-import dev.outrigger.metrics.internal.model.FamilyResult;
-import dev.outrigger.metrics.internal.model.FixedLabels;
-import dev.outrigger.metrics.internal.model.NameSyntax;
-import dev.outrigger.metrics.internal.model.RecordedSamples;
-import dev.outrigger.metrics.internal.model.Sample;
-import dev.outrigger.metrics.internal.model.SampleReader;
-import dev.outrigger.metrics.internal.model.SuffixSet;
+import dev.outrigger.internal.metrics.FailedFamily;
+import dev.outrigger.internal.metrics.Family;
+import dev.outrigger.internal.metrics.FamilyMetadata;
+import dev.outrigger.internal.metrics.FamilyResult;
+import dev.outrigger.internal.metrics.FixedLabels;
+import dev.outrigger.internal.metrics.NameSyntax;
+import dev.outrigger.internal.metrics.RecordedSamples;
+import dev.outrigger.internal.metrics.Sample;
+import dev.outrigger.internal.metrics.SampleReader;
+import dev.outrigger.internal.metrics.SuffixSet;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package dev.outrigger.metrics;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.metrics.internal.collect.RegistryCalls;
-import dev.outrigger.metrics.internal.simpleclient.SimpleclientFamilies;
+import dev.outrigger.internal.metrics.RegistryCalls;
+import dev.outrigger.internal.metrics.SimpleclientFamilies;
 import io.prometheus.client.CollectorRegistry;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.outrigger.ops;
 
-import dev.outrigger.log.Log;
-import dev.outrigger.log.LogEntry;
-import dev.outrigger.log.LogQueue;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.runtime.LogEntry;
+import dev.outrigger.internal.runtime.LogQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;

@@ -2,9 +2,9 @@ package dev.outrigger.secrets;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.concurrent.RepeatingThread;
-import dev.outrigger.log.Log;
-import dev.outrigger.log.LogQueue;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.runtime.LogQueue;
+import dev.outrigger.internal.runtime.RepeatingThread;
 import dev.outrigger.secrets.KeystoreContent.StoredSecret;
 import dev.outrigger.secrets.SecretStoreException.Reason;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.outrigger.secrets;
 
-import dev.outrigger.file.internal.BoundedInput;
-import dev.outrigger.file.internal.DurableFile;
-import dev.outrigger.file.internal.FileFailures;
-import dev.outrigger.file.internal.LockFile;
+import dev.outrigger.internal.file.BoundedInput;
+import dev.outrigger.internal.file.DurableFile;
+import dev.outrigger.internal.file.FileFailures;
+import dev.outrigger.internal.file.LockFile;
+import dev.outrigger.internal.text.IoCause;
 import dev.outrigger.secrets.SecretStoreException.Reason;
-import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

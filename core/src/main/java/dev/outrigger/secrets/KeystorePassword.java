@@ -2,10 +2,10 @@ package dev.outrigger.secrets;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.file.internal.BoundedInput;
-import dev.outrigger.file.internal.FileFailures;
+import dev.outrigger.internal.file.BoundedInput;
+import dev.outrigger.internal.file.FileFailures;
+import dev.outrigger.internal.text.TypedText;
 import dev.outrigger.secrets.SecretStoreException.Reason;
-import dev.outrigger.text.TypedText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;

@@ -1,6 +1,6 @@
 package dev.outrigger.settings;
 
-import dev.outrigger.text.EditDistance;
+import dev.outrigger.internal.text.EditDistance;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

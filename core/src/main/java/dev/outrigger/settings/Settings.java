@@ -1,9 +1,9 @@
 package dev.outrigger.settings;
 
 import dev.outrigger.file.UnusableFileException;
+import dev.outrigger.internal.text.InvalidValueException;
+import dev.outrigger.internal.text.TypedValues;
 import dev.outrigger.settings.Setting.Detail;
-import dev.outrigger.text.InvalidValueException;
-import dev.outrigger.text.TypedValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;

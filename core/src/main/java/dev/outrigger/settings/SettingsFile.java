@@ -3,11 +3,11 @@ package dev.outrigger.settings;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.file.UnusableFileException;
-import dev.outrigger.file.internal.BoundedInput;
-import dev.outrigger.file.internal.FileFailures;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.file.BoundedInput;
+import dev.outrigger.internal.file.FileFailures;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.text.TypedText;
 import dev.outrigger.settings.Settings.Value;
-import dev.outrigger.text.TypedText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.outrigger.shard;
 
-import dev.outrigger.shard.internal.ShardFacts;
+import dev.outrigger.internal.health.ShardFacts;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

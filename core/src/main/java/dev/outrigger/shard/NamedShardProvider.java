@@ -2,8 +2,8 @@ package dev.outrigger.shard;
 
 import static dev.outrigger.shard.ShardVisitor.UNKNOWN;
 
-import dev.outrigger.shard.internal.NamedShardListener;
-import dev.outrigger.shard.internal.ShardFacts;
+import dev.outrigger.internal.health.NamedShardListener;
+import dev.outrigger.internal.health.ShardFacts;
 import java.util.Collection;
 import java.util.concurrent.Callable;
 

@@ -1,6 +1,6 @@
 package dev.outrigger.shard;
 
-import dev.outrigger.shard.internal.ShardNameCheck;
+import dev.outrigger.internal.health.ShardNameCheck;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

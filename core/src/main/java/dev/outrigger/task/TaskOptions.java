@@ -1,6 +1,6 @@
 package dev.outrigger.task;
 
-import dev.outrigger.text.Bounds;
+import dev.outrigger.internal.text.Bounds;
 import java.time.Duration;
 
 /**

@@ -2,7 +2,7 @@ package dev.outrigger.task;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.text.Bounds;
+import dev.outrigger.internal.text.Bounds;
 import java.util.OptionalLong;
 
 /**

@@ -3,7 +3,7 @@ package dev.outrigger.task;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.text.Bounds;
+import dev.outrigger.internal.text.Bounds;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Pattern;

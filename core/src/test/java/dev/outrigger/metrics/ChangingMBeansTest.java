@@ -2,9 +2,9 @@ package dev.outrigger.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.metrics.internal.ExpositionFormat;
-import dev.outrigger.metrics.internal.MetricsCollector;
-import dev.outrigger.metrics.internal.MetricsRenderer;
+import dev.outrigger.internal.metrics.ExpositionFormat;
+import dev.outrigger.internal.metrics.MetricsCollector;
+import dev.outrigger.internal.metrics.MetricsRenderer;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.lang.ref.Reference;

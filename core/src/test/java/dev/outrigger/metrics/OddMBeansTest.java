@@ -4,10 +4,10 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.outrigger.metrics.internal.ExpositionFormat;
-import dev.outrigger.metrics.internal.MetricsCollector;
-import dev.outrigger.metrics.internal.MetricsRenderer;
-import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.internal.metrics.ExpositionFormat;
+import dev.outrigger.internal.metrics.FailedFamily;
+import dev.outrigger.internal.metrics.MetricsCollector;
+import dev.outrigger.internal.metrics.MetricsRenderer;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,12 +3,12 @@ package dev.outrigger.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import dev.outrigger.internal.metrics.ExpositionFormat;
+import dev.outrigger.internal.metrics.MetricsCollector;
+import dev.outrigger.internal.metrics.MetricsRenderer;
+import dev.outrigger.internal.metrics.MetricsSnapshot;
+import dev.outrigger.internal.metrics.NameFilter;
 import dev.outrigger.metrics.ScrapedSeries.Message;
-import dev.outrigger.metrics.internal.ExpositionFormat;
-import dev.outrigger.metrics.internal.MetricsCollector;
-import dev.outrigger.metrics.internal.MetricsRenderer;
-import dev.outrigger.metrics.internal.MetricsSnapshot;
-import dev.outrigger.metrics.internal.model.NameFilter;
 import dev.outrigger.testing.LogCapture;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;

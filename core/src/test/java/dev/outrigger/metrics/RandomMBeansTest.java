@@ -3,11 +3,11 @@ package dev.outrigger.metrics;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.metrics.internal.ExpositionFormat;
-import dev.outrigger.metrics.internal.MetricsCollector;
-import dev.outrigger.metrics.internal.MetricsRenderer;
-import dev.outrigger.metrics.internal.PrometheusTools;
-import dev.outrigger.metrics.internal.model.FailedFamily;
+import dev.outrigger.internal.metrics.ExpositionFormat;
+import dev.outrigger.internal.metrics.FailedFamily;
+import dev.outrigger.internal.metrics.MetricsCollector;
+import dev.outrigger.internal.metrics.MetricsRenderer;
+import dev.outrigger.internal.metrics.PrometheusTools;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,11 +3,11 @@ package dev.outrigger.metrics;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.metrics.internal.ExpositionFormat;
-import dev.outrigger.metrics.internal.MetricsCollector;
-import dev.outrigger.metrics.internal.MetricsRenderer;
-import dev.outrigger.metrics.internal.collect.CollectionRun;
-import dev.outrigger.metrics.internal.model.NameFilter;
+import dev.outrigger.internal.metrics.CollectionRun;
+import dev.outrigger.internal.metrics.ExpositionFormat;
+import dev.outrigger.internal.metrics.MetricsCollector;
+import dev.outrigger.internal.metrics.MetricsRenderer;
+import dev.outrigger.internal.metrics.NameFilter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -7,8 +7,8 @@ import static dev.outrigger.metrics.RuledMBeans.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import dev.outrigger.metrics.internal.ExpositionFormat;
-import dev.outrigger.metrics.internal.model.Family;
+import dev.outrigger.internal.metrics.ExpositionFormat;
+import dev.outrigger.internal.metrics.Family;
 import dev.outrigger.testing.LogCapture;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;

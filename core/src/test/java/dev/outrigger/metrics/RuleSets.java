@@ -1,6 +1,6 @@
 package dev.outrigger.metrics;
 
-import dev.outrigger.metrics.internal.rules.RuleSet;
+import dev.outrigger.internal.jmx.RuleSet;
 
 /** Gives the tests of other packages the internal form of rules. */
 public final class RuleSets {

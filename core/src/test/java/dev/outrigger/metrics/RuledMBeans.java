@@ -2,9 +2,9 @@ package dev.outrigger.metrics;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.outrigger.metrics.internal.ExpositionFormat;
-import dev.outrigger.metrics.internal.MetricsCollector;
-import dev.outrigger.metrics.internal.MetricsRenderer;
+import dev.outrigger.internal.metrics.ExpositionFormat;
+import dev.outrigger.internal.metrics.MetricsCollector;
+import dev.outrigger.internal.metrics.MetricsRenderer;
 import java.util.Arrays;
 import java.util.List;
 import javax.management.JMException;

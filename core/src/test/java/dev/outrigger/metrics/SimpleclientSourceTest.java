@@ -2,11 +2,11 @@ package dev.outrigger.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.metrics.internal.ExpositionFormat;
-import dev.outrigger.metrics.internal.MetricsCollector;
-import dev.outrigger.metrics.internal.MetricsRenderer;
-import dev.outrigger.metrics.internal.PrometheusTools;
-import dev.outrigger.metrics.internal.model.NameFilter;
+import dev.outrigger.internal.metrics.ExpositionFormat;
+import dev.outrigger.internal.metrics.MetricsCollector;
+import dev.outrigger.internal.metrics.MetricsRenderer;
+import dev.outrigger.internal.metrics.NameFilter;
+import dev.outrigger.internal.metrics.PrometheusTools;
 import io.prometheus.client.Collector;
 import io.prometheus.client.Collector.MetricFamilySamples.Sample;
 import io.prometheus.client.CollectorRegistry;

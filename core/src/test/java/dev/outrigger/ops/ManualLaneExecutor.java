@@ -1,6 +1,6 @@
 package dev.outrigger.ops;
 
-import dev.outrigger.health.internal.ManualExecutor;
+import dev.outrigger.internal.health.ManualExecutor;
 
 /** A lane whose tasks a test runs. Counts the spare threads. */
 public final class ManualLaneExecutor implements LaneExecutor {

@@ -3,8 +3,8 @@ package dev.outrigger.secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.internal.text.SavedAs;
 import dev.outrigger.testing.NeedsUnix;
-import dev.outrigger.text.SavedAs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

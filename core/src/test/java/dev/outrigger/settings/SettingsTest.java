@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.file.UnusableFileException;
-import dev.outrigger.text.InvalidValueException;
+import dev.outrigger.internal.text.InvalidValueException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

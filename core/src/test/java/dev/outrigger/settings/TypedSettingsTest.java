@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import dev.outrigger.file.UnusableFileException;
+import dev.outrigger.internal.text.SavedAs;
 import dev.outrigger.testing.LogCapture;
-import dev.outrigger.text.SavedAs;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.Charset;

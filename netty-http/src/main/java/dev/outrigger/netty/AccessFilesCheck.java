@@ -1,10 +1,10 @@
 package dev.outrigger.netty;
 
-import dev.outrigger.file.AccessFile;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
-import dev.outrigger.health.internal.BuiltInProblem;
+import dev.outrigger.internal.file.AccessFile;
+import dev.outrigger.internal.health.BuiltInProblem;
 import java.time.Duration;
 import java.util.List;
 

@@ -2,10 +2,10 @@ package dev.outrigger.netty;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.health.internal.HostCalls;
-import dev.outrigger.health.internal.LastAnswer;
-import dev.outrigger.ops.internal.LibraryRegistrar;
-import dev.outrigger.version.OutriggerVersion;
+import dev.outrigger.internal.health.HostCalls;
+import dev.outrigger.internal.health.LastAnswer;
+import dev.outrigger.internal.health.LibraryRegistrar;
+import dev.outrigger.internal.runtime.OutriggerVersion;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;

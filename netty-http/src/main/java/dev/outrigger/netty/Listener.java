@@ -1,7 +1,7 @@
 package dev.outrigger.netty;
 
-import dev.outrigger.http.internal.IpRange;
-import dev.outrigger.netty.internal.dispatch.AddressFilter;
+import dev.outrigger.internal.http.IpRange;
+import dev.outrigger.netty.internal.server.AddressFilter;
 import dev.outrigger.netty.internal.server.BindAddress;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;

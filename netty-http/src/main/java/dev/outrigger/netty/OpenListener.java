@@ -1,8 +1,8 @@
 package dev.outrigger.netty;
 
-import dev.outrigger.netty.internal.dispatch.Dispatcher;
-import dev.outrigger.netty.internal.dispatch.EndpointTable;
-import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
+import dev.outrigger.netty.internal.server.Dispatcher;
+import dev.outrigger.netty.internal.server.EndpointTable;
+import dev.outrigger.netty.internal.server.TlsHandlerFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,19 +1,19 @@
 package dev.outrigger.netty;
 
-import dev.outrigger.file.internal.FileWatch;
 import dev.outrigger.health.HealthStatus;
-import dev.outrigger.health.internal.HealthMonitor;
-import dev.outrigger.log.Log;
-import dev.outrigger.log.LogQueue;
+import dev.outrigger.internal.file.FileWatch;
+import dev.outrigger.internal.health.HealthMonitor;
+import dev.outrigger.internal.health.LibraryRegistrar;
+import dev.outrigger.internal.probe.HealthRoutes;
+import dev.outrigger.internal.probe.RunRecorder;
+import dev.outrigger.internal.probe.VerdictNotifier;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.runtime.LogQueue;
 import dev.outrigger.netty.internal.server.SidecarServer;
 import dev.outrigger.netty.internal.server.WorkerPools;
 import dev.outrigger.ops.Registrar.ShutdownHook;
 import dev.outrigger.ops.Registrar.StartHook;
 import dev.outrigger.ops.SidecarContext;
-import dev.outrigger.ops.health.HealthRoutes;
-import dev.outrigger.ops.health.RunRecorder;
-import dev.outrigger.ops.health.VerdictNotifier;
-import dev.outrigger.ops.internal.LibraryRegistrar;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

@@ -1,6 +1,6 @@
 package dev.outrigger.netty;
 
-import dev.outrigger.library.Library;
+import dev.outrigger.internal.runtime.Library;
 import dev.outrigger.ops.UnsupportedLibraryException;
 import java.util.List;
 import java.util.function.Supplier;

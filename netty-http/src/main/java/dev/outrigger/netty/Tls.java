@@ -2,10 +2,10 @@ package dev.outrigger.netty;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.netty.internal.tls.TlsAlgorithms;
-import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
-import dev.outrigger.netty.internal.tls.TlsIdentity;
-import dev.outrigger.netty.internal.tls.TlsTrust;
+import dev.outrigger.netty.internal.server.TlsAlgorithms;
+import dev.outrigger.netty.internal.server.TlsHandlerFactory;
+import dev.outrigger.netty.internal.server.TlsIdentity;
+import dev.outrigger.netty.internal.server.TlsTrust;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.InstantSource;

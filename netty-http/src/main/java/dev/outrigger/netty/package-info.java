@@ -6,8 +6,7 @@
  * metrics, and {@link dev.outrigger.http.auth.BearerAuth} for tokens. {@link dev.outrigger.netty.Tls} adds TLS, and a
  * {@link dev.outrigger.netty.Listener} adds a further address.
  *
- * <p>The public API consists of the packages that the modules export to everybody. All other packages in the jars are
- * internal, and change without notice.
+ * <p>All that lies below a package {@code internal} is no API, and changes without notice.
  */
 @NullMarked
 package dev.outrigger.netty;

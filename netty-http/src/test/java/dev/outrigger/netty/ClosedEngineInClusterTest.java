@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import dev.outrigger.health.internal.HostCalls;
-import dev.outrigger.health.internal.JobPauses;
+import dev.outrigger.internal.health.HostCalls;
+import dev.outrigger.internal.health.JobPauses;
+import dev.outrigger.internal.health.LibraryRegistrar;
 import dev.outrigger.ops.OptionalRoute;
-import dev.outrigger.ops.internal.LibraryRegistrar;
 import dev.outrigger.shard.NamedShard;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.testing.LogCapture;

@@ -11,7 +11,7 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.auth.BearerAuth;
 import dev.outrigger.http.auth.CertificateAuth;
-import dev.outrigger.log.LogQueue;
+import dev.outrigger.internal.runtime.LogQueue;
 import dev.outrigger.netty.internal.server.TestCertificates;
 import dev.outrigger.secrets.SecretValue;
 import dev.outrigger.shard.ShardProvider;

@@ -11,7 +11,7 @@ import dev.outrigger.netty.internal.server.RawClient;
 import dev.outrigger.netty.internal.server.RecordingEventFeed;
 import dev.outrigger.netty.internal.server.TestCertificates;
 import dev.outrigger.netty.internal.server.TestServer;
-import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
+import dev.outrigger.netty.internal.server.TlsHandlerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

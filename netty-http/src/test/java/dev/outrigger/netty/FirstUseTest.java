@@ -8,7 +8,7 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
-import dev.outrigger.http.internal.LazyHandler;
+import dev.outrigger.internal.http.LazyHandler;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardState;
 import dev.outrigger.shard.ShardStatus;

@@ -9,12 +9,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import dev.outrigger.health.ReadinessGate;
-import dev.outrigger.health.internal.BuiltInProblem;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.auth.BearerAuth;
+import dev.outrigger.internal.health.BuiltInProblem;
 import dev.outrigger.ops.OptionalRoute;
 import dev.outrigger.testing.LogCapture;
 import java.net.http.HttpResponse;

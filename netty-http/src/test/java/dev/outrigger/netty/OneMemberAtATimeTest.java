@@ -7,7 +7,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.CheckScope;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
-import dev.outrigger.health.internal.BuiltInProblem;
+import dev.outrigger.internal.health.BuiltInProblem;
 import dev.outrigger.ops.OptionalRoute;
 import java.net.http.HttpResponse;
 import java.util.List;

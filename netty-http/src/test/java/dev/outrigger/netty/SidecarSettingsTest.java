@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.outrigger.file.UnusableFileException;
-import dev.outrigger.http.internal.IpRange;
+import dev.outrigger.internal.health.BackupSettings;
+import dev.outrigger.internal.http.IpRange;
 import dev.outrigger.metrics.MetricsFeature;
-import dev.outrigger.ops.internal.BackupSettings;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import java.io.IOException;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.file.UnusableFileException;
+import dev.outrigger.netty.internal.server.Pem;
 import dev.outrigger.netty.internal.server.TestCertificates;
-import dev.outrigger.netty.internal.tls.Pem;
-import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
+import dev.outrigger.netty.internal.server.TlsHandlerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthVerdict;
 import dev.outrigger.health.Lifecycle;
 import dev.outrigger.health.ReadinessGate;
-import dev.outrigger.log.LogQueue;
+import dev.outrigger.internal.runtime.LogQueue;
 import dev.outrigger.testing.LogCapture;
 import java.time.Duration;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.outrigger.backup.spi;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.text.InvalidValueException;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.internal.text.InvalidValueException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.outrigger.backup.spi;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.shard.internal.ShardNameCheck;
-import dev.outrigger.text.Bounds;
+import dev.outrigger.internal.health.ShardNameCheck;
+import dev.outrigger.internal.text.Bounds;
 import java.util.Optional;
 
 /**

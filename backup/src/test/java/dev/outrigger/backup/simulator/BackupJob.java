@@ -13,8 +13,8 @@ import dev.outrigger.backup.internal.operation.create.CrossAttemptState;
 import dev.outrigger.backup.internal.operation.create.LocalTableWriter;
 import dev.outrigger.backup.internal.operation.create.RestoreFence;
 import dev.outrigger.backup.internal.operation.deletion.LockOwnerState;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.StoreCapabilities;
 import java.util.List;
 import java.util.Optional;
 

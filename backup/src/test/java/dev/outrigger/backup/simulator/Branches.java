@@ -2,8 +2,8 @@ package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.internal.context.ParallelCalls;
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
+import dev.outrigger.backup.internal.store.MemoryStore.Step;
 import dev.outrigger.backup.simulator.Coverage.Event;
-import dev.outrigger.backup.store.MemoryStore.Step;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

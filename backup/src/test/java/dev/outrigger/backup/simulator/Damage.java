@@ -1,7 +1,7 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.internal.format.manifest.Manifest;
-import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectName;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

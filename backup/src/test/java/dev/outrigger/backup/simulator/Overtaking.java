@@ -2,10 +2,10 @@ package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.MemoryStore.Operation;
-import dev.outrigger.backup.store.MemoryStore.Step;
-import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.MemoryStore.Step;
+import dev.outrigger.backup.internal.store.ObjectName;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectName;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -3,7 +3,7 @@ package dev.outrigger.backup.simulator;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.internal.store.MemoryStore;
 
 /** A job of a node, which makes several attempts. After the death of its process, the next attempt is in another one. */
 abstract class SimulatedJob {

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.store.MemoryStore.Operation;
-import dev.outrigger.backup.store.MemoryStore.Step;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.MemoryStore.Step;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.simulator;
 
-import dev.outrigger.backup.store.Diagnosis;
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.MemoryStore.Operation;
-import dev.outrigger.backup.store.MemoryStore.Step;
-import dev.outrigger.backup.store.StoreFaultException;
+import dev.outrigger.backup.internal.store.Diagnosis;
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.MemoryStore.Step;
+import dev.outrigger.backup.internal.store.StoreFaultException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.job.queue.Job;
-import dev.outrigger.backup.store.AllowedLocations;
-import dev.outrigger.backup.store.FileLocation;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.file.DirectoryStore;
+import dev.outrigger.backup.internal.store.AllowedLocations;
+import dev.outrigger.backup.internal.store.FileLocation;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.backup.internal.store.file.DirectoryStore;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.file.AccessFile;
 import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.file.WatchedResource;
 import dev.outrigger.http.Authenticator;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Principal;
 import dev.outrigger.http.Request;
+import dev.outrigger.internal.file.AccessFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;

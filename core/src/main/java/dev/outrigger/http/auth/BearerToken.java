@@ -3,10 +3,10 @@ package dev.outrigger.http.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.file.UnusableFileException;
-import dev.outrigger.file.internal.Digests;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Principal;
-import dev.outrigger.text.TypedText;
+import dev.outrigger.internal.file.Digests;
+import dev.outrigger.internal.text.TypedText;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.outrigger.file.AccessFile;
 import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.Principal;
+import dev.outrigger.internal.file.AccessFile;
+import dev.outrigger.internal.text.SavedAs;
 import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.testing.NeedsUnix;
-import dev.outrigger.text.SavedAs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.outrigger.agent;
 
 import dev.outrigger.agent.PasswordGuard.Account;
-import dev.outrigger.file.AccessFile;
 import dev.outrigger.file.WatchedResource;
 import dev.outrigger.http.Authenticator;
 import dev.outrigger.http.PathTemplate;
 import dev.outrigger.http.Principal;
 import dev.outrigger.http.Request;
 import dev.outrigger.http.auth.BearerAuth;
+import dev.outrigger.internal.file.AccessFile;
 import dev.outrigger.metrics.JmxSource;
 import dev.outrigger.netty.OpsSidecarBuilder;
 import dev.outrigger.settings.Setting;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import dev.outrigger.agent.PasswordGuard.Account;
-import dev.outrigger.file.AccessFile;
 import dev.outrigger.file.UnusableFileException;
+import dev.outrigger.internal.file.AccessFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

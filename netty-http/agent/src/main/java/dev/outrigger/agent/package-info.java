@@ -1,5 +1,5 @@
 /**
- * The sidecar as a Java agent, on the public API of the library. A <em>preset</em> is a file of settings for one product.
+ * The sidecar as a Java agent. A <em>preset</em> is a file of settings for one product.
  *
  * <p>{@code Launcher}, {@code Arguments}, {@code MainClassFilter} and {@code Presets} run before the version of the JVM is checked. The build
  * compiles them for Java 8, and they use no library.

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.health.HealthStatus;
+import dev.outrigger.internal.health.BackupSettings;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
-import dev.outrigger.ops.internal.BackupSettings;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.ProjectFiles;

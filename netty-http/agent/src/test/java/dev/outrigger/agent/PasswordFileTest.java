@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.agent.PasswordGuard.Account;
-import dev.outrigger.file.AccessFile;
+import dev.outrigger.internal.file.AccessFile;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
 import dev.outrigger.settings.Settings;

@@ -1,11 +1,11 @@
 package dev.outrigger.agent;
 
+import dev.outrigger.internal.metrics.Family;
+import dev.outrigger.internal.metrics.Sample;
+import dev.outrigger.internal.metrics.SampleReader;
 import dev.outrigger.metrics.JmxRules;
 import dev.outrigger.metrics.JmxSource;
 import dev.outrigger.metrics.MetricFamily;
-import dev.outrigger.metrics.internal.model.Family;
-import dev.outrigger.metrics.internal.model.Sample;
-import dev.outrigger.metrics.internal.model.SampleReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

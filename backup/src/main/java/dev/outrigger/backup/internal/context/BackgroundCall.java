@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.context;
 
-import dev.outrigger.concurrent.Waits;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.runtime.Waits;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.Throttle;
-import dev.outrigger.text.Bounds;
+import dev.outrigger.internal.text.Bounds;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.function.Supplier;

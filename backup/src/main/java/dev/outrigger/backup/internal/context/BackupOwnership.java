@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.context;
 
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.NavigableSet;

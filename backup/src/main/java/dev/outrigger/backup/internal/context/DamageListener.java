@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.context;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 
 /** Receives damage that a restore finds. Called by several threads, before the restore fails. Does not throw. */
 @FunctionalInterface

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.context;
 
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.Location;
 import java.util.Optional;
 
 /**

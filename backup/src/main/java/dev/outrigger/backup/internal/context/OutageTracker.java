@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.context;
 
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

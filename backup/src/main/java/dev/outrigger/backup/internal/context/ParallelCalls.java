@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.context;
 
 import dev.outrigger.backup.internal.disk.CaughtFailures;
-import dev.outrigger.backup.store.Diagnosis;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.StoreException.Kind;
-import dev.outrigger.concurrent.DaemonThreadPool;
+import dev.outrigger.backup.internal.store.Diagnosis;
+import dev.outrigger.backup.internal.store.StoreException;
+import dev.outrigger.backup.internal.store.StoreException.Kind;
+import dev.outrigger.internal.runtime.DaemonThreadPool;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;

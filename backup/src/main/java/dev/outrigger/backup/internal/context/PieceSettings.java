@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.context;
 
 import dev.outrigger.backup.internal.format.names.RuleName;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;

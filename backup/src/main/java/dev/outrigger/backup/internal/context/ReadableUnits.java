@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.context;
 
-import dev.outrigger.text.TimeText;
+import dev.outrigger.internal.text.TimeText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.host.ReplacedTables;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.Throttle;
-import dev.outrigger.text.Bounds;
+import dev.outrigger.internal.text.Bounds;
 
 /**
  * The node that tables are restored to, and the settings of restores.

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.context;
 
 import dev.outrigger.backup.internal.context.OutageTracker.Subject;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.backup.internal.store.StoreException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;

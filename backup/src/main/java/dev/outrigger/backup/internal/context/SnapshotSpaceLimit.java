@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.context;
 
 import dev.outrigger.backup.internal.context.JobPrecedence.Activity;
 import dev.outrigger.backup.spi.TableSnapshot;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.task.TaskId;
 import java.io.IOException;
 import java.time.Duration;

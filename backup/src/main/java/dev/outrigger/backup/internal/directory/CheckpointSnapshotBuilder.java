@@ -8,7 +8,7 @@ import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.host.UnixFileAttributes;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableDescription;
-import dev.outrigger.text.IoCause;
+import dev.outrigger.internal.text.IoCause;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.context.CurrentJobStopSignal;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
-import dev.outrigger.concurrent.Waits;
+import dev.outrigger.internal.runtime.Waits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

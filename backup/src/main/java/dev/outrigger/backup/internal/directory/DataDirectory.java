@@ -14,7 +14,7 @@ import dev.outrigger.backup.internal.host.UnixFileAttributes;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
-import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.internal.file.FileTree;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

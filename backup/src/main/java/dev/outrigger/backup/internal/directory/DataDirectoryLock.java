@@ -3,11 +3,11 @@ package dev.outrigger.backup.internal.directory;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.internal.host.UnfinishedRestore;
-import dev.outrigger.file.internal.DurableFile;
-import dev.outrigger.file.internal.LockFile;
-import dev.outrigger.log.Log;
-import dev.outrigger.text.IoCause;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.internal.file.DurableFile;
+import dev.outrigger.internal.file.LockFile;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.text.IoCause;
+import dev.outrigger.internal.text.Sentences;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import dev.outrigger.backup.internal.host.TableException;
-import dev.outrigger.text.IoCause;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.internal.text.IoCause;
+import dev.outrigger.internal.text.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

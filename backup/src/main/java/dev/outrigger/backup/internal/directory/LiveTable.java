@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.disk.OpenFiles;
 import dev.outrigger.backup.internal.disk.OpenFiles.Use;
 import dev.outrigger.backup.internal.host.ReplacedTables;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

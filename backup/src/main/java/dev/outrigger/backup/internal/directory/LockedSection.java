@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.directory;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.health.internal.HostCalls;
+import dev.outrigger.internal.health.HostCalls;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.directory;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.directory;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.internal.file.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -5,10 +5,10 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.internal.host.RestoreObstacle;
 import dev.outrigger.backup.internal.host.TableException;
+import dev.outrigger.backup.internal.store.NodePhrase;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.NodePhrase;
-import dev.outrigger.file.internal.DurableFile;
-import dev.outrigger.text.IoCause;
+import dev.outrigger.internal.file.DurableFile;
+import dev.outrigger.internal.text.IoCause;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;

@@ -5,7 +5,7 @@ import static dev.outrigger.backup.internal.host.TableException.quoted;
 import dev.outrigger.backup.internal.disk.OpenFiles.Use;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.ShardFile;
-import dev.outrigger.file.internal.FileFailures;
+import dev.outrigger.internal.file.FileFailures;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

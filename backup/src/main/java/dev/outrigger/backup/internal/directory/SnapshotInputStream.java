@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.directory;
 import dev.outrigger.backup.internal.disk.BlockInputStream;
 import dev.outrigger.backup.internal.disk.FileHeadAndTail;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
-import dev.outrigger.file.internal.FileFailures;
+import dev.outrigger.internal.file.FileFailures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

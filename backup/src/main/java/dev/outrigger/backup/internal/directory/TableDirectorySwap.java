@@ -5,10 +5,10 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.file.internal.DurableFile;
-import dev.outrigger.file.internal.FileFailures;
-import dev.outrigger.file.internal.FileModes;
-import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.internal.file.DurableFile;
+import dev.outrigger.internal.file.FileFailures;
+import dev.outrigger.internal.file.FileModes;
+import dev.outrigger.internal.file.FileTree;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

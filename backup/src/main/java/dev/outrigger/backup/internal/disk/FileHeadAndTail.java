@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.disk;
 
-import dev.outrigger.file.internal.Digests;
+import dev.outrigger.internal.file.Digests;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

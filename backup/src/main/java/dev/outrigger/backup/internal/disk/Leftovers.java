@@ -3,10 +3,10 @@ package dev.outrigger.backup.internal.disk;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
-import dev.outrigger.file.internal.FileTree;
-import dev.outrigger.log.Log;
-import dev.outrigger.text.IoCause;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.internal.file.FileTree;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.text.IoCause;
+import dev.outrigger.internal.text.Sentences;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

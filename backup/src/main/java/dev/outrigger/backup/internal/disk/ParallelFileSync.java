@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.disk;
 
-import dev.outrigger.concurrent.DaemonThreadPool;
-import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.internal.file.DurableFile;
+import dev.outrigger.internal.runtime.DaemonThreadPool;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.disk;
 
-import dev.outrigger.concurrent.Waits;
-import dev.outrigger.file.internal.FileFailures;
+import dev.outrigger.internal.file.FileFailures;
+import dev.outrigger.internal.runtime.Waits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.format;
 
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.internal.text.Sentences;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

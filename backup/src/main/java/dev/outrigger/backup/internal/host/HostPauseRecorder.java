@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.host;
 
-import dev.outrigger.health.internal.HostCalls;
-import dev.outrigger.health.internal.JobPauses;
+import dev.outrigger.internal.health.HostCalls;
+import dev.outrigger.internal.health.JobPauses;
 import java.util.concurrent.Callable;
 
 /** Records when one job pauses the host, so that the liveness checks of its node are excused. Safe for use by many threads. */

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.host;
 
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.internal.text.Sentences;
 
 /**
  * What keeps a restore from replacing a table. Clients read it, so it has no path of this machine.

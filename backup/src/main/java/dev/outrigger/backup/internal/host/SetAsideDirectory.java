@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.host;
 
-import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.internal.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.host;
 
-import dev.outrigger.text.IoCause;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.internal.text.IoCause;
+import dev.outrigger.internal.text.Sentences;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.host;
 
+import dev.outrigger.backup.internal.store.FileLocation;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
-import dev.outrigger.backup.store.FileLocation;
-import dev.outrigger.backup.store.Location;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.host;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.internal.file.DurableFile;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;

@@ -9,7 +9,7 @@ import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.RestoreFence;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.SwitchAdvice;
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.task.TaskId;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.job;
 
+import dev.outrigger.backup.internal.store.ExplainedException;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.task.TaskId;
 import java.io.IOException;
 import java.util.Comparator;

@@ -8,7 +8,7 @@ import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.host.BackupWarning.Kind;
 import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.operation.create.BackupOutcome;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.task.TaskId;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -10,7 +10,7 @@ import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.ReadinessGate;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.internal.text.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

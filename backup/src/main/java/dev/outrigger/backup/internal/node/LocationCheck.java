@@ -2,11 +2,11 @@ package dev.outrigger.backup.internal.node;
 
 import dev.outrigger.backup.internal.context.BackgroundCall;
 import dev.outrigger.backup.internal.job.JobServices;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.internal.text.Sentences;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -29,7 +29,7 @@ import dev.outrigger.backup.internal.operation.restore.TableTestRestore;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.task.TaskOptions;
 import java.io.IOException;
 import java.util.HashSet;

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.node;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
-import dev.outrigger.text.IoCause;
+import dev.outrigger.internal.text.IoCause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

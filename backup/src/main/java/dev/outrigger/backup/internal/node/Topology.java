@@ -13,7 +13,7 @@ import dev.outrigger.backup.internal.operation.create.TableWriter;
 import dev.outrigger.backup.internal.operation.replacement.NewClusterQuery;
 import dev.outrigger.backup.internal.operation.replacement.NewMemberQuery;
 import dev.outrigger.backup.internal.operation.restore.RestorePlanner;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.http.Route;
 import dev.outrigger.ops.SidecarContext;

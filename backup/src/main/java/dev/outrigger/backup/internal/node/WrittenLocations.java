@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.node;
 
 import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.TaskState;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.task.TaskId;
 import java.util.Collection;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.format.Damage;
-import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
 import java.util.Locale;

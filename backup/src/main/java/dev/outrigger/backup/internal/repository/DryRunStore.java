@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectSink;
-import dev.outrigger.backup.store.ObjectStatus;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.ObjectStore.Protection;
-import dev.outrigger.backup.store.StoreCapabilities;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectSink;
+import dev.outrigger.backup.internal.store.ObjectStatus;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.backup.internal.store.ObjectStore.Protection;
+import dev.outrigger.backup.internal.store.StoreCapabilities;
+import dev.outrigger.backup.internal.store.StoredObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashSet;

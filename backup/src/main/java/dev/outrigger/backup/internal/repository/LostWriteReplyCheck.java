@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.StoredObject;
-import dev.outrigger.file.internal.Digests;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.backup.internal.store.StoredObject;
+import dev.outrigger.internal.file.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.store.NamePrefixes;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.NamePrefixes;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.backup.internal.store.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

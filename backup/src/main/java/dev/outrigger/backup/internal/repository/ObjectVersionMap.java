@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.format.manifest.Sha256;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.StoredObject;
 import java.util.HexFormat;
 import java.util.OptionalLong;
 

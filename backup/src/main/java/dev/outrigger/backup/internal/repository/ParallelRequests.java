@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.context.ParallelCalls;
 import dev.outrigger.backup.internal.disk.IoAction;
-import dev.outrigger.backup.store.ObjectStore;
+import dev.outrigger.backup.internal.store.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

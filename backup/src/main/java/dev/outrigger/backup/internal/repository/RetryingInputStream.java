@@ -2,9 +2,9 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.context.Retries.Tries;
 import dev.outrigger.backup.internal.disk.BlockInputStream;
-import dev.outrigger.backup.store.ChangedObjectException;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ResumingInputStream;
+import dev.outrigger.backup.internal.store.ChangedObjectException;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.ResumingInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 

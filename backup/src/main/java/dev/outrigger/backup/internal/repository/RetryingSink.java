@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.repository;
 
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectSink;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectSink;
+import dev.outrigger.backup.internal.store.StoreException;
+import dev.outrigger.backup.internal.store.StoredObject;
 import java.io.IOException;
 
 /** A sink that has all its content, and whose commit may write the content again. Used by one thread. */

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.StoredObject;
 import java.util.Optional;
 
 /**

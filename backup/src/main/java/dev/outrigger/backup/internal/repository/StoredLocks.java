@@ -6,10 +6,10 @@ import dev.outrigger.backup.internal.format.manifest.LockCodec;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.store.ObjectExistsException;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.ObjectExistsException;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.backup.internal.store.StoreException;
+import dev.outrigger.backup.internal.store.StoredObject;
 import java.io.IOException;
 import java.util.Optional;
 

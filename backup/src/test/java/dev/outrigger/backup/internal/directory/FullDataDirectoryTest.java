@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.internal.file.DurableFile;
 import dev.outrigger.testing.TmpfsMount;
 import java.io.IOException;
 import java.nio.file.Files;

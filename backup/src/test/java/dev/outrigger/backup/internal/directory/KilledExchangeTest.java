@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.internal.file.FileTree;
 import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.io.UncheckedIOException;

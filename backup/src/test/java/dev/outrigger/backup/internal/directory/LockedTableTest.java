@@ -11,7 +11,7 @@ import dev.outrigger.backup.directory.DirectoryTablesBuilder;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
-import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.internal.file.FileTree;
 import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.TestFiles;

@@ -11,7 +11,7 @@ import dev.outrigger.backup.directory.DirectoryTables.TableAction;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.internal.file.FileTree;
 import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.Damage.Kind;
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectName;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.health.internal.HealthMonitor;
-import dev.outrigger.health.internal.VerdictExplanation;
+import dev.outrigger.internal.health.HealthMonitor;
+import dev.outrigger.internal.health.VerdictExplanation;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

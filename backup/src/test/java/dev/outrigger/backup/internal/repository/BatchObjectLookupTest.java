@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.store.MemoryStore;
-import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.ObjectName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.outrigger.backup.internal.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.backup.internal.store.StoredObject;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader.Entry;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.StoredObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.DataFileName;
 import dev.outrigger.backup.internal.repository.OrphanFinder.Owner;
-import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectName;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -3,10 +3,10 @@ package dev.outrigger.backup.internal.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.file.TestDirectoryStore;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.backup.internal.store.file.TestDirectoryStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.s3.S3Environment;
-import dev.outrigger.version.OutriggerVersion;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.backup.internal.store.s3.S3Environment;
+import dev.outrigger.internal.runtime.OutriggerVersion;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;

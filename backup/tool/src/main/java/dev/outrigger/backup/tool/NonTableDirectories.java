@@ -4,7 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.outrigger.backup.internal.directory.StoppedTables;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.internal.file.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package dev.outrigger.backup.tool;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.store.file.DiskErrors;
+import dev.outrigger.backup.internal.store.file.DiskErrors;
+import dev.outrigger.internal.text.IoCause;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.text.IoCause;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;

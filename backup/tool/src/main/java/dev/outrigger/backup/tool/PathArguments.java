@@ -3,8 +3,8 @@ package dev.outrigger.backup.tool;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.LocationFormatException;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.backup.internal.store.LocationFormatException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

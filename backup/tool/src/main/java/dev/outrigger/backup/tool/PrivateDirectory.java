@@ -1,7 +1,7 @@
 package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.host.UnixFileAttributes;
-import dev.outrigger.file.internal.FileModes;
+import dev.outrigger.internal.file.FileModes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

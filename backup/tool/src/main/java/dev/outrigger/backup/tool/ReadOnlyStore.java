@@ -1,11 +1,11 @@
 package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.repository.ReadForwardingStore;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectSink;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.StoreCapabilities;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectSink;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.backup.internal.store.StoreCapabilities;
+import dev.outrigger.backup.internal.store.StoredObject;
 import java.io.IOException;
 
 /** Forwards reads to another store, and refuses writes. The tool uses only such stores, so no code that it calls can change a location. */

@@ -1,16 +1,16 @@
 package dev.outrigger.backup.tool;
 
 import dev.outrigger.backup.internal.repository.SublocationsWithBackups;
+import dev.outrigger.backup.internal.store.AllowedLocations;
+import dev.outrigger.backup.internal.store.FileLocation;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.backup.internal.store.S3Location;
+import dev.outrigger.backup.internal.store.file.DirectoryStore;
+import dev.outrigger.backup.internal.store.s3.PartBuffers;
+import dev.outrigger.backup.internal.store.s3.S3Connection;
+import dev.outrigger.backup.internal.store.s3.S3Environment;
+import dev.outrigger.backup.internal.store.s3.S3Store;
 import dev.outrigger.backup.spi.S3Settings;
-import dev.outrigger.backup.store.AllowedLocations;
-import dev.outrigger.backup.store.FileLocation;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.S3Location;
-import dev.outrigger.backup.store.file.DirectoryStore;
-import dev.outrigger.backup.store.s3.PartBuffers;
-import dev.outrigger.backup.store.s3.S3Connection;
-import dev.outrigger.backup.store.s3.S3Environment;
-import dev.outrigger.backup.store.s3.S3Store;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

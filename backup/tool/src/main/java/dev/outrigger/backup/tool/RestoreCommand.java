@@ -1,6 +1,6 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.internal.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import dev.outrigger.backup.internal.host.UnfinishedRestore;
 import dev.outrigger.backup.internal.operation.verify.BackupPart;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.internal.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.S3Location;
-import dev.outrigger.backup.store.s3.S3Environment;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.backup.internal.store.S3Location;
+import dev.outrigger.backup.internal.store.s3.S3Environment;
 import dev.outrigger.settings.Setting;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package dev.outrigger.backup.tool;
 
-import dev.outrigger.backup.store.ArchivedObjectsException;
-import dev.outrigger.backup.store.NodePhrase;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.backup.store.s3.MalformedAwsSettingsException;
-import dev.outrigger.backup.store.s3.S3Reasons;
-import dev.outrigger.text.IoCause;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.backup.internal.store.ArchivedObjectsException;
+import dev.outrigger.backup.internal.store.NodePhrase;
+import dev.outrigger.backup.internal.store.StoreException;
+import dev.outrigger.backup.internal.store.s3.MalformedAwsSettingsException;
+import dev.outrigger.backup.internal.store.s3.S3Reasons;
+import dev.outrigger.internal.text.IoCause;
+import dev.outrigger.internal.text.Sentences;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package dev.outrigger.backup.tool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.s3.S3Environment;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.backup.internal.store.s3.S3Environment;
 import dev.outrigger.testing.NeedsUnix;
 import java.nio.file.Files;
 import java.nio.file.attribute.FileTime;

@@ -8,7 +8,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.repository.DamagedFile;
-import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.NeedsUnix;
 import java.nio.file.Files;

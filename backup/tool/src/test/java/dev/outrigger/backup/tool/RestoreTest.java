@@ -10,7 +10,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.host.ToolRestore;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.internal.file.FileTree;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.TestModes;
 import dev.outrigger.testing.TmpfsMount;

@@ -2,10 +2,10 @@ package dev.outrigger.example.bench;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.outrigger.metrics.internal.Exposition;
-import dev.outrigger.metrics.internal.ExpositionFormat;
-import dev.outrigger.metrics.internal.MetricsCollector;
-import dev.outrigger.metrics.internal.model.NameFilter;
+import dev.outrigger.internal.metrics.Exposition;
+import dev.outrigger.internal.metrics.ExpositionFormat;
+import dev.outrigger.internal.metrics.MetricsCollector;
+import dev.outrigger.internal.metrics.NameFilter;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.List;

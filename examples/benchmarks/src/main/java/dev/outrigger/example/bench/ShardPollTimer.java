@@ -1,6 +1,6 @@
 package dev.outrigger.example.bench;
 
-import dev.outrigger.health.internal.HealthMonitor;
+import dev.outrigger.internal.health.HealthMonitor;
 import dev.outrigger.shard.NamedShard;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardState;

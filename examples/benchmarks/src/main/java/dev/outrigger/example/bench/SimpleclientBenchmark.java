@@ -2,11 +2,11 @@ package dev.outrigger.example.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.outrigger.internal.metrics.Exposition;
+import dev.outrigger.internal.metrics.ExpositionFormat;
+import dev.outrigger.internal.metrics.MetricsCollector;
+import dev.outrigger.internal.metrics.NameFilter;
 import dev.outrigger.metrics.SimpleclientSource;
-import dev.outrigger.metrics.internal.Exposition;
-import dev.outrigger.metrics.internal.ExpositionFormat;
-import dev.outrigger.metrics.internal.MetricsCollector;
-import dev.outrigger.metrics.internal.model.NameFilter;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.Gauge;
 import io.prometheus.client.exporter.common.TextFormat;

@@ -178,7 +178,7 @@ public final class LogCapture extends AppenderBase<ILoggingEvent> implements Aut
     /** Finds a public method by its name. This module cannot depend on core, because the tests of core depend on it. */
     private static Method methodOfCore(String type, String name, Class<?>... parameters) {
         try {
-            return Class.forName("dev.outrigger.log." + type).getMethod(name, parameters);
+            return Class.forName("dev.outrigger.internal.runtime." + type).getMethod(name, parameters);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("LogCapture needs " + type + "." + name + " of outrigger-core", e);
         }

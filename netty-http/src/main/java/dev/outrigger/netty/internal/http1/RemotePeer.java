@@ -1,7 +1,6 @@
 package dev.outrigger.netty.internal.http1;
 
-import dev.outrigger.http.internal.LocalClient;
-import dev.outrigger.netty.internal.tls.ClientCertificate;
+import dev.outrigger.internal.http.LocalClient;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.util.NetUtil;

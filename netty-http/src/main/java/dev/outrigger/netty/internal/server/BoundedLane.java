@@ -1,6 +1,6 @@
 package dev.outrigger.netty.internal.server;
 
-import dev.outrigger.concurrent.DaemonThreadPool;
+import dev.outrigger.internal.runtime.DaemonThreadPool;
 import dev.outrigger.ops.LaneExecutor;
 import java.time.Duration;
 

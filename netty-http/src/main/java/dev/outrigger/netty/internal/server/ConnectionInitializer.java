@@ -1,9 +1,7 @@
 package dev.outrigger.netty.internal.server;
 
-import dev.outrigger.netty.internal.dispatch.AddressFilter;
+import dev.outrigger.internal.text.IoCause;
 import dev.outrigger.netty.internal.http1.RemotePeer;
-import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
-import dev.outrigger.text.IoCause;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import java.util.LinkedHashSet;

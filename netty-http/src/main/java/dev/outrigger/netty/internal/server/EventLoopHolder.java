@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * The event loop of a server. It is either the server's own, which is closed with the server, or one of a group that the host
  * shares.
  */
-public record EventLoopHolder(
+record EventLoopHolder(
         EventLoopTransport transport,
         Optional<EventLoopGroup> ownedGroup,
         EventLoop eventLoop,

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.http.EventFeed;
 import dev.outrigger.http.EventSink;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.netty.internal.http1.Ascii;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;

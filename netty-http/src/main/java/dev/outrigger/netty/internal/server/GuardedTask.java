@@ -1,6 +1,6 @@
 package dev.outrigger.netty.internal.server;
 
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 
 /**
  * A task of the event loop that may fail, for instance for lack of memory.

@@ -1,6 +1,5 @@
 package dev.outrigger.netty.internal.server;
 
-import dev.outrigger.accesslog.AuditEvent.Phase;
 import dev.outrigger.http.Access;
 import dev.outrigger.http.AsyncResponse;
 import dev.outrigger.http.CompleteResponse;
@@ -9,9 +8,10 @@ import dev.outrigger.http.Problem;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
 import dev.outrigger.http.StreamResponse;
-import dev.outrigger.http.internal.LaneHandOffHandler;
-import dev.outrigger.http.internal.LazyHandler;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.http.AuditEvent.Phase;
+import dev.outrigger.internal.http.LaneHandOffHandler;
+import dev.outrigger.internal.http.LazyHandler;
+import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.netty.internal.http1.RequestHead;
 import io.netty.channel.Channel;
 import java.util.OptionalInt;

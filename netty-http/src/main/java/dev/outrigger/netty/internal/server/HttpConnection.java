@@ -2,8 +2,7 @@ package dev.outrigger.netty.internal.server;
 
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.ProblemException;
-import dev.outrigger.log.Log;
-import dev.outrigger.netty.internal.dispatch.Endpoint;
+import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.netty.internal.http1.BodyParser;
 import dev.outrigger.netty.internal.http1.FramingHeaders;
 import dev.outrigger.netty.internal.http1.ProtocolErrors;

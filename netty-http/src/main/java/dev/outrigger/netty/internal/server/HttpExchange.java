@@ -1,13 +1,11 @@
 package dev.outrigger.netty.internal.server;
 
-import dev.outrigger.accesslog.ClientStats;
-import dev.outrigger.accesslog.Outcome;
 import dev.outrigger.http.Access;
 import dev.outrigger.http.Lane;
 import dev.outrigger.http.Method;
 import dev.outrigger.http.Route;
-import dev.outrigger.netty.internal.dispatch.Endpoint;
-import dev.outrigger.netty.internal.dispatch.PathMetrics;
+import dev.outrigger.internal.http.ClientStats;
+import dev.outrigger.internal.http.Outcome;
 import dev.outrigger.netty.internal.http1.RemotePeer;
 import dev.outrigger.netty.internal.http1.RequestHead;
 import java.util.Optional;

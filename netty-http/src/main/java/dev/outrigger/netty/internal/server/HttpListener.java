@@ -1,8 +1,8 @@
 package dev.outrigger.netty.internal.server;
 
-import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.internal.file.DurableFile;
+import dev.outrigger.internal.text.IoCause;
 import dev.outrigger.netty.SidecarStartException;
-import dev.outrigger.text.IoCause;
 import io.netty.channel.ChannelFuture;
 import java.io.IOException;
 import java.net.SocketAddress;

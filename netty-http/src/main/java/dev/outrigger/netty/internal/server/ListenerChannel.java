@@ -2,7 +2,7 @@ package dev.outrigger.netty.internal.server;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;

@@ -1,6 +1,5 @@
 package dev.outrigger.netty.internal.server;
 
-import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,5 @@
 package dev.outrigger.netty.internal.server;
 
-import dev.outrigger.netty.internal.dispatch.Dispatcher;
 import dev.outrigger.netty.internal.http1.HttpLimits;
 import dev.outrigger.netty.internal.http1.RequestIds;
 

@@ -1,6 +1,6 @@
 package dev.outrigger.netty.internal.server;
 
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.ops.EventLoopScheduler;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;

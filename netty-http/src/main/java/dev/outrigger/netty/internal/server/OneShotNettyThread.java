@@ -2,7 +2,7 @@ package dev.outrigger.netty.internal.server;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.outrigger.concurrent.Waits;
+import dev.outrigger.internal.runtime.Waits;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,10 @@
 package dev.outrigger.netty.internal.server;
 
-import dev.outrigger.log.Log;
-import dev.outrigger.log.LogEntry;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.runtime.LogEntry;
+import dev.outrigger.internal.text.Sentences;
 import dev.outrigger.netty.internal.http1.RemotePeer;
 import dev.outrigger.netty.internal.http1.RequestHead;
-import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
-import dev.outrigger.text.Sentences;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;

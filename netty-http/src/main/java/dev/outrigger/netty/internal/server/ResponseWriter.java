@@ -6,7 +6,7 @@ import dev.outrigger.http.EventsResponse;
 import dev.outrigger.http.Problem;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.StreamResponse;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.netty.internal.http1.Ascii;
 import dev.outrigger.netty.internal.http1.EncodedResponse;
 import dev.outrigger.netty.internal.http1.RequestHead;

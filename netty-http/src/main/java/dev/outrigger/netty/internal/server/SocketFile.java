@@ -2,9 +2,9 @@ package dev.outrigger.netty.internal.server;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.outrigger.file.internal.DurableFile;
-import dev.outrigger.file.internal.LockFile;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.file.DurableFile;
+import dev.outrigger.internal.file.LockFile;
+import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.StandardProtocolFamily;

@@ -2,7 +2,7 @@ package dev.outrigger.netty.internal.server;
 
 import dev.outrigger.http.BodyStream;
 import dev.outrigger.http.StreamResponse;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.netty.internal.http1.Ascii;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;

@@ -2,7 +2,6 @@ package dev.outrigger.netty.internal.server;
 
 import dev.outrigger.http.Problem;
 import dev.outrigger.netty.internal.http1.RemotePeer;
-import dev.outrigger.netty.internal.tls.TlsHandlerFactory;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

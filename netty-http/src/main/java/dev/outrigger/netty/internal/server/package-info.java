@@ -1,7 +1,11 @@
 /**
- * The HTTP server: accepts connections, reads requests, calls handlers, writes responses, and enforces time limits.
+ * The HTTP server: accepts connections, speaks TLS, reads requests, calls handlers, writes responses, and enforces time limits.
  *
  * <p>It speaks HTTP/1.0 and 1.1, with keep-alive, pipelining, HEAD and {@code Expect: 100-continue}.
+ *
+ * <p>The first check that fails decides the response. The server checks the address of the connection, its certificate and the syntax of the
+ * request. The order in the {@link dev.outrigger.netty.internal.server.Dispatcher} is then: the forwarded address (403), the path (404),
+ * authentication (401), the permission (403), the origin and host of a write (403), and the method (405).
  *
  * <p>The event loop checks the time limits of all connections periodically, which saves a timer for each request.
  *

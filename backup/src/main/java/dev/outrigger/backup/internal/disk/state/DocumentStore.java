@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.disk.state;
 
 import dev.outrigger.backup.internal.disk.Leftovers;
-import dev.outrigger.file.internal.DurableFile;
-import dev.outrigger.file.internal.LockFile;
-import dev.outrigger.log.Log;
-import dev.outrigger.text.IoCause;
+import dev.outrigger.internal.file.DurableFile;
+import dev.outrigger.internal.file.LockFile;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.text.IoCause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

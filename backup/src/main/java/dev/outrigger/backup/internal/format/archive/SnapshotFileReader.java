@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.format.archive;
 
 import dev.outrigger.backup.spi.ShardFile;
-import dev.outrigger.file.internal.FileFailures;
+import dev.outrigger.internal.file.FileFailures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.CRC32C;

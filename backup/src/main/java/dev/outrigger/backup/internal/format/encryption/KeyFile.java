@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.format.encryption;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.file.internal.BoundedInput;
-import dev.outrigger.text.IoCause;
+import dev.outrigger.internal.file.BoundedInput;
+import dev.outrigger.internal.text.IoCause;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;

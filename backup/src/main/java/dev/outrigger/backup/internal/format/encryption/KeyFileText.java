@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.format.encryption;
 
 import dev.outrigger.file.UnusableFileException;
-import dev.outrigger.text.TypedText;
+import dev.outrigger.internal.text.TypedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.format.encryption;
 
 import dev.outrigger.file.UnusableFileException;
+import dev.outrigger.internal.text.TypedValues;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
-import dev.outrigger.text.TypedValues;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;

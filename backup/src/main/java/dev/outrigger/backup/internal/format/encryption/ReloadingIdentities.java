@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.format.encryption;
 
 import dev.outrigger.file.UnusableFileException;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.text.IoCause;
+import dev.outrigger.internal.text.Sentences;
 import dev.outrigger.secrets.SecretValue;
-import dev.outrigger.text.IoCause;
-import dev.outrigger.text.Sentences;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.format.encryption;
 
-import dev.outrigger.concurrent.Waits;
+import dev.outrigger.internal.runtime.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

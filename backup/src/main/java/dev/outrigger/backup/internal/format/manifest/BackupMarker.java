@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.format.manifest;
 
 import dev.outrigger.backup.internal.format.names.MarkerName;
 import dev.outrigger.backup.internal.format.names.MarkerName.Kind;
-import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;

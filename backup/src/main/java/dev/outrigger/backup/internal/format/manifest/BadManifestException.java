@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.format.manifest;
 
 import dev.outrigger.backup.internal.format.Damage;
-import dev.outrigger.log.ExpectedFailure;
-import dev.outrigger.text.InvalidValueException;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.internal.runtime.ExpectedFailure;
+import dev.outrigger.internal.text.InvalidValueException;
+import dev.outrigger.internal.text.Sentences;
 import java.time.DateTimeException;
 
 /**

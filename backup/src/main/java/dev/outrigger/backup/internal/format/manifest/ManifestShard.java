@@ -5,12 +5,12 @@ import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.internal.health.ShardNameCheck;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.shard.internal.ShardNameCheck;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.format.manifest;
 
-import dev.outrigger.file.internal.Digests;
+import dev.outrigger.internal.file.Digests;
 import java.security.MessageDigest;
 
 /**

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.format.manifest;
 
+import dev.outrigger.internal.text.TimeText;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.text.TimeText;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;

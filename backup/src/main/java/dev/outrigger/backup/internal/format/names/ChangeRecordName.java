@@ -3,8 +3,8 @@ package dev.outrigger.backup.internal.format.names;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.format.names.RepositoryFileName.RecordName;
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectName;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;

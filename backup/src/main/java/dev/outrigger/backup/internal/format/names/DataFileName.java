@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.format.names;
 
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.format.names;
 
 import dev.outrigger.backup.internal.format.names.RepositoryFileName.RecordName;
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectName;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.random.RandomGenerator;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.format.names;
 
 import dev.outrigger.backup.internal.format.names.RepositoryFileName.RecordName;
-import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectName;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;

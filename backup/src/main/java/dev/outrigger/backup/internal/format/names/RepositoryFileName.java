@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.format.names;
 
-import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectName;
 import java.util.Optional;
 
 /** The name of a file that this library writes at a location. A name is of one kind at most. */

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.format.names;
 
-import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectName;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.format.names;
 
 import dev.outrigger.backup.internal.format.names.RepositoryFileName.BackupRecordName;
-import dev.outrigger.backup.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectName;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.format.names;
 
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.text.InvalidValueException;
+import dev.outrigger.internal.text.InvalidValueException;
 
 /**
  * Names a writer of backups: a node, or a cluster whose members share the name. Retention rules delete only backups of their own writer.

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * The times of a cron expression in a time zone. Each local time is one instant: a time that daylight saving skips is the moment of the
  * change, and a time that it repeats is its first occurrence. Immutable.
  */
-public final class CalendarSchedule implements Schedule {
+final class CalendarSchedule implements Schedule {
 
     private final String text;
     private final CronExpression cron;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.host.calendar;
 
-import dev.outrigger.text.InvalidValueException;
+import dev.outrigger.internal.text.InvalidValueException;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.Year;

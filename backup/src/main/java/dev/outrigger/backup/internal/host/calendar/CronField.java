@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.host.calendar;
 
-import dev.outrigger.text.InvalidValueException;
+import dev.outrigger.internal.text.InvalidValueException;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;

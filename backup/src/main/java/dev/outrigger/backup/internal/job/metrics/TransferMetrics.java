@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.job.metrics;
 
 import dev.outrigger.backup.internal.context.JobOutcome;
 import dev.outrigger.backup.internal.job.queue.Job;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;

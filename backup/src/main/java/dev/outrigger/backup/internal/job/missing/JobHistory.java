@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.job.missing.Expectations.State;
 import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import java.util.List;
 import java.util.Optional;
 

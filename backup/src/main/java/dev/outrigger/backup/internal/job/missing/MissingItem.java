@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.job.missing;
 import dev.outrigger.backup.internal.context.AcknowledgementReason;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.Finding;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import java.util.Optional;
 
 /** Tells people what has gone, and what to do about it. Clients may read both texts. */

@@ -3,10 +3,10 @@ package dev.outrigger.backup.internal.job.missing;
 import dev.outrigger.backup.internal.job.missing.Expectation.Schedule;
 import dev.outrigger.backup.internal.job.missing.Expectation.SigningKey;
 import dev.outrigger.backup.internal.job.missing.Expectations.State;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.ops.internal.BackupSettings;
+import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.internal.health.BackupSettings;
+import dev.outrigger.internal.text.TypedValues;
 import dev.outrigger.settings.Setting;
-import dev.outrigger.text.TypedValues;
 import java.util.List;
 import java.util.function.Predicate;
 

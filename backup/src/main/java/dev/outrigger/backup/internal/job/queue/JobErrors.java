@@ -4,10 +4,10 @@ import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.internal.operation.restore.TableExistenceUnknownException;
 import dev.outrigger.backup.internal.repository.MissingKeyException;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.text.Excerpt;
-import dev.outrigger.text.IoCause;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.backup.internal.store.StoreException;
+import dev.outrigger.internal.text.Excerpt;
+import dev.outrigger.internal.text.IoCause;
+import dev.outrigger.internal.text.Sentences;
 import java.io.IOException;
 
 /** Words the failures of jobs for clients. The message of an unexpected exception may contain paths or secrets, so it is never shown. */

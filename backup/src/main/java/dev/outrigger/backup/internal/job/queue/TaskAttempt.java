@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.context.JobPrecedence.Activity;
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.text.Excerpt;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskStopException;
-import dev.outrigger.text.Excerpt;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

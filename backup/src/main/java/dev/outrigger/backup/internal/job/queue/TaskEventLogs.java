@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.job.queue;
 
 import dev.outrigger.backup.internal.job.queue.TaskEvent.Kind;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.task.TaskId;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.task.TaskId;
 import java.security.SecureRandom;
 import java.time.InstantSource;

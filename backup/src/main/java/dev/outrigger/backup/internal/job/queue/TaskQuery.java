@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.job.queue;
 
+import dev.outrigger.internal.text.Bounds;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.text.Bounds;
 import java.util.Optional;
 
 /**

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.job.queue;
 
 import dev.outrigger.backup.internal.job.queue.TaskRefusedException.Reason;
-import dev.outrigger.concurrent.DaemonThreadPool;
-import dev.outrigger.concurrent.RepeatingThread;
-import dev.outrigger.health.internal.JobPauses;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.health.JobPauses;
+import dev.outrigger.internal.runtime.DaemonThreadPool;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.runtime.RepeatingThread;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;

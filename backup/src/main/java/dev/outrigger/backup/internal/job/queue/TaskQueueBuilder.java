@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.job.queue;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.internal.text.Bounds;
 import dev.outrigger.task.TaskOptions;
-import dev.outrigger.text.Bounds;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

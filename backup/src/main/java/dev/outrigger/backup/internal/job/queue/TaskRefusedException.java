@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.log.ExpectedFailure;
+import dev.outrigger.internal.runtime.ExpectedFailure;
 
 /** The queue does not accept a task now. */
 public final class TaskRefusedException extends IllegalStateException implements ExpectedFailure {

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.job.queue;
 
-import dev.outrigger.log.ExpectedFailure;
+import dev.outrigger.internal.runtime.ExpectedFailure;
 
 /** Tasks could not be read or stored. */
 public final class TaskStoreException extends IllegalStateException implements ExpectedFailure {

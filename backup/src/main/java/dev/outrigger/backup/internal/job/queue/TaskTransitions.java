@@ -1,11 +1,11 @@
 package dev.outrigger.backup.internal.job.queue;
 
 import dev.outrigger.backup.internal.job.queue.Job.StoreFault;
+import dev.outrigger.internal.text.Excerpt;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskRequest;
 import dev.outrigger.task.TaskResult;
-import dev.outrigger.text.Excerpt;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;

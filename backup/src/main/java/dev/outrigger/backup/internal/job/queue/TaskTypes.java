@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.job.queue;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.internal.context.JobTransferLock;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskRequest;
 import java.util.Map;

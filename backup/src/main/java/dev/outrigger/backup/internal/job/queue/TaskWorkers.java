@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.job.queue;
 
 import dev.outrigger.backup.internal.context.JobPrecedence;
 import dev.outrigger.backup.internal.job.queue.Job.StoreFault;
-import dev.outrigger.log.Log;
-import dev.outrigger.log.LogEntry;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.runtime.LogEntry;
 import dev.outrigger.task.TaskId;
 import java.time.Duration;
 import java.time.Instant;

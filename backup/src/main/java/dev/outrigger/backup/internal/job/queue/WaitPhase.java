@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.job.queue;
 
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
+import dev.outrigger.internal.text.Excerpt;
 import dev.outrigger.task.TaskProgress;
-import dev.outrigger.text.Excerpt;
 import java.util.OptionalLong;
 
 /** What a running task waits for. People see it at the beginning of the phase. The record of the task does not store it. */

@@ -4,13 +4,13 @@ import static java.util.stream.Collectors.joining;
 
 import dev.outrigger.backup.internal.job.schedule.EndedRun.Kind;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
+import dev.outrigger.internal.text.Sentences;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;
-import dev.outrigger.text.Sentences;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package dev.outrigger.backup.internal.job.schedule;
 import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.queue.TaskState;
+import dev.outrigger.internal.text.Sentences;
 import dev.outrigger.task.TaskProgress;
-import dev.outrigger.text.Sentences;
 import java.util.Optional;
 
 /**

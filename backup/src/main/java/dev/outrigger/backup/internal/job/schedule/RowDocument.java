@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.job.schedule;
 
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.text.IoCause;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.log.Log;
-import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

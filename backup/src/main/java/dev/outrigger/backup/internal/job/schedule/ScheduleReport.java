@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.job.schedule;
 
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.metrics.Labels;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.metrics.MetricType;

@@ -6,7 +6,7 @@ import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.PlanStore.StoredPlan;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.task.TaskId;
 import java.io.IOException;
 import java.time.Duration;

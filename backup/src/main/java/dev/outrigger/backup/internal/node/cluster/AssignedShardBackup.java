@@ -15,12 +15,12 @@ import dev.outrigger.backup.internal.operation.create.ShardWorkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.series.SeriesBases;
 import dev.outrigger.backup.internal.repository.series.SeriesBasesCache;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.StoredObject;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardSnapshot;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableSnapshot;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.StoredObject;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -81,7 +81,7 @@ public final class AssignedShardBackup {
      * @return the written shards, and the ids of shards that this member does not lead
      * @throws BackupConflictException if the backup is not being written any more
      * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
-     * @throws dev.outrigger.backup.store.StoreException if the store fails, or a file exists already
+     * @throws dev.outrigger.backup.internal.store.StoreException if the store fails, or a file exists already
      * @throws Exception if the host fails
      */
     public ShardBackupResult run(SnapshotSpaceLimit.Share space) throws Exception {

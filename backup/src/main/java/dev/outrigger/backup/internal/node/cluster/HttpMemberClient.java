@@ -17,16 +17,16 @@ import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
 import dev.outrigger.backup.internal.operation.create.MemberFailedException;
+import dev.outrigger.backup.internal.store.ExplainedException;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.cluster.NodeAddress;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.text.IoCause;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
-import dev.outrigger.log.Log;
 import dev.outrigger.task.TaskId;
-import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -42,7 +42,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** Calls the members that the host's placement lists: this member directly, the others by HTTP. */
-public final class HttpMemberClient implements MemberClient {
+final class HttpMemberClient implements MemberClient {
 
     private static final Log LOG = Log.of("outrigger.backup");
     private static final int ACCEPTED = 202;

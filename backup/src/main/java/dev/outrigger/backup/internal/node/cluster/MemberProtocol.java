@@ -7,7 +7,7 @@ import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
-import dev.outrigger.text.Excerpt;
+import dev.outrigger.internal.text.Excerpt;
 import java.util.Optional;
 
 /**

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.node.cluster;
 
+import dev.outrigger.internal.text.Excerpt;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
-import dev.outrigger.text.Excerpt;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.node.cluster;
 
-import dev.outrigger.log.ExpectedFailure;
-import dev.outrigger.text.IoCause;
+import dev.outrigger.internal.runtime.ExpectedFailure;
+import dev.outrigger.internal.text.IoCause;
 import java.io.IOException;
 import java.net.URI;
 

@@ -1,18 +1,18 @@
 package dev.outrigger.backup.internal.node.http;
 
-import static dev.outrigger.http.internal.DryRunGuard.DRY_RUN;
+import static dev.outrigger.internal.http.DryRunGuard.DRY_RUN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.operation.restore.DryRunDepth;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Request;
-import dev.outrigger.http.internal.DryRunGuard;
+import dev.outrigger.internal.http.DryRunGuard;
+import dev.outrigger.internal.text.EditDistance;
+import dev.outrigger.internal.text.Excerpt;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.text.EditDistance;
-import dev.outrigger.text.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.node.http;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.Operation.Parameter;
 import dev.outrigger.http.Operation.ParameterLocation;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.internal.text.Sentences;
 import java.util.List;
 import java.util.Map;
 

@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.node.http.AllLocationsListing.Listing;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
 import dev.outrigger.backup.internal.operation.catalog.BackupPage;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -2,14 +2,14 @@ package dev.outrigger.backup.internal.node.http;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.http.Operation;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Request;
+import dev.outrigger.internal.text.EditDistance;
+import dev.outrigger.internal.text.Excerpt;
+import dev.outrigger.internal.text.Sentences;
 import dev.outrigger.json.JsonObject;
-import dev.outrigger.text.EditDistance;
-import dev.outrigger.text.Excerpt;
-import dev.outrigger.text.Sentences;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

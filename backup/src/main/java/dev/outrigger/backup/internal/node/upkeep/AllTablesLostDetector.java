@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.node.upkeep;
 
 import dev.outrigger.backup.internal.context.BackgroundCall;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

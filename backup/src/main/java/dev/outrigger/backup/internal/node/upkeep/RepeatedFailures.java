@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.job.queue.Job;
 import dev.outrigger.backup.internal.job.schedule.EndedRun;
 import dev.outrigger.backup.internal.job.schedule.ScheduleRow;
 import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
-import dev.outrigger.text.TimeText;
+import dev.outrigger.internal.text.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

@@ -14,7 +14,7 @@ import dev.outrigger.backup.internal.repository.BackupSummary.Detail;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.StoredObject;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Instant;

@@ -17,7 +17,7 @@ import dev.outrigger.backup.internal.repository.retention.UnreadableKeepRecordEx
 import dev.outrigger.backup.internal.repository.retention.WriterBackup;
 import dev.outrigger.backup.internal.repository.retention.WriterBackups;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.internal.text.Sentences;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.outrigger.backup.internal.host.BackupWarning;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.series.SeriesBases;
 import dev.outrigger.backup.internal.repository.series.SeriesBasesCache;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.operation.create;
 
 import dev.outrigger.backup.internal.disk.IoAction;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.log.Log;
+import dev.outrigger.backup.internal.store.StoreException;
+import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
 import java.util.Optional;
 

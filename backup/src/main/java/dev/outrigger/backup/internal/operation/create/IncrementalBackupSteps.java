@@ -13,7 +13,7 @@ import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.series.PieceSweep;
 import dev.outrigger.backup.internal.repository.series.SeriesChoice;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.operation.create;
 
-import dev.outrigger.log.ExpectedFailure;
+import dev.outrigger.internal.runtime.ExpectedFailure;
 
 /** Thrown if members of the cluster do not write the requested shards. The message is for people. */
 public final class MemberFailedException extends Exception implements ExpectedFailure {

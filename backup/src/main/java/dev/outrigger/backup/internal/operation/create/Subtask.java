@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.operation.create;
 
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.disk.CaughtFailures;
-import dev.outrigger.concurrent.Waits;
+import dev.outrigger.internal.runtime.Waits;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;

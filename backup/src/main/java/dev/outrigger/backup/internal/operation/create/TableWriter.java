@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.operation.create;
 
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.operation.create;
 
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.StoredObject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

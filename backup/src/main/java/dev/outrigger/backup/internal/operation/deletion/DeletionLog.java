@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.TombstoneDetails;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.util.Optional;
 
 /** Logs each deletion at a location, except in a dry run. Safe for use by many threads. */

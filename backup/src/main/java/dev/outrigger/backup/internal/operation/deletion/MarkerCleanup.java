@@ -9,7 +9,7 @@ import dev.outrigger.backup.internal.format.names.MarkerName.Kind;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

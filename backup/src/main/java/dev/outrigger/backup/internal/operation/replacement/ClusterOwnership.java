@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.operation.replacement;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import java.time.Instant;
 import java.util.NavigableSet;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.operation.replacement;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.host.FilesAtStart;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

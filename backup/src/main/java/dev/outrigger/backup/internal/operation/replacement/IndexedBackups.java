@@ -13,7 +13,7 @@ import dev.outrigger.backup.internal.repository.BackupSummary;
 import dev.outrigger.backup.internal.repository.BackupSummary.Detail;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.internal.store.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

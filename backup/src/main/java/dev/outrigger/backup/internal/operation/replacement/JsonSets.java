@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
 import java.util.Comparator;

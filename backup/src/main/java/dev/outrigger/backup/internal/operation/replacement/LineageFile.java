@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.operation.replacement;
 
-import dev.outrigger.file.internal.DurableFile;
+import dev.outrigger.internal.file.DurableFile;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.text.IoCause;
 import dev.outrigger.json.JsonWriter;
-import dev.outrigger.log.Log;
-import dev.outrigger.text.IoCause;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.operation.replacement;
 import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
 import java.io.IOException;

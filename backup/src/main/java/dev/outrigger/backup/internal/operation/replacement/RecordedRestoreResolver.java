@@ -9,9 +9,9 @@ import dev.outrigger.backup.internal.operation.replacement.RecordedRestore.Statu
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.retention.DataLossHistory;
 import dev.outrigger.backup.internal.repository.retention.DroppedTables;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.Location;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;

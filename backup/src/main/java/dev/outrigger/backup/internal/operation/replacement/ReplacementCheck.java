@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.operation.replacement;
 
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthResult;
-import dev.outrigger.health.internal.SelfTriggeringCheck;
+import dev.outrigger.internal.health.SelfTriggeringCheck;
 import java.util.List;
 
 /**

@@ -4,8 +4,8 @@ import static dev.outrigger.backup.internal.operation.replacement.JsonSets.parse
 import static dev.outrigger.backup.internal.operation.replacement.JsonSets.sorted;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.Location;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;

@@ -2,8 +2,8 @@ package dev.outrigger.backup.internal.operation.replacement;
 
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
 import dev.outrigger.backup.internal.operation.catalog.BackupEntry;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.backup.store.Location;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

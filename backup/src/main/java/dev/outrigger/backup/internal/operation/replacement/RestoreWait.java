@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.context.JobRestrictions;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp.Doubt;
 import dev.outrigger.backup.internal.operation.replacement.NewData.Fact;
 import dev.outrigger.health.ReadinessGate;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.internal.text.Sentences;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.internal.text.Sentences;
 
 /** Tells the operator which file of a backup a restore cannot use, and what to do. The details of the damage are in the log. */
 final class DamageText {

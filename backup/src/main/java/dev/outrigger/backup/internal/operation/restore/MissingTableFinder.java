@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.text.Excerpt;
+import dev.outrigger.internal.text.Excerpt;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.outrigger.backup.internal.operation.restore;
 
+import dev.outrigger.backup.internal.store.ExplainedException;
+import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.PlanStore.StoredPlan;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ExplainedException;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.operation.restore;
 
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.Location;
 import java.util.List;
 import java.util.Map;
 

@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.disk.Leftovers;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 
 /** What the host keeps of one table for a restore or a test restore. If the host cannot remove it, it is one of the {@link Leftovers}. */
-public record StagedFiles(RestoreContext context, Staging key) {
+record StagedFiles(RestoreContext context, Staging key) {
 
     /** Lets the host drop the table that a restore has replaced. Never fails. */
     public void drop() {

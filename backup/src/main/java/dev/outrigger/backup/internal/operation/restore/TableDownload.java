@@ -9,7 +9,7 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable.StagedShard;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.internal.file.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Downloads the shards of one table to the staging directories of the host. Used by one thread. */
-public final class TableDownload {
+final class TableDownload {
 
     /** The number of shards per thread above which an extra thread is used. With fewer, the last shard would often run alone. */
     private static final int MANY_FOR_EACH = 4;

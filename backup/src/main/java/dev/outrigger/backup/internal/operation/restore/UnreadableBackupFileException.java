@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.operation.restore;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.internal.store.StoreException;
 
 /**
  * Thrown after a file was reported that the store does not return, although it returns others. A test restore fails then. A restore waits, as for any

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.operation.restore;
 
 import dev.outrigger.backup.internal.disk.IoCall;
+import dev.outrigger.backup.internal.store.ExplainedException;
+import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.backup.spi.PlanStore;
 import dev.outrigger.backup.spi.RestoreId;
-import dev.outrigger.backup.store.ExplainedException;
-import dev.outrigger.backup.store.StoreException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.ClosedByInterruptException;

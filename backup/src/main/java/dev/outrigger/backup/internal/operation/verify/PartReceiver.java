@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.operation.verify;
 import dev.outrigger.backup.internal.format.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.format.manifest.TableMetadata;
 import dev.outrigger.backup.internal.repository.DamagedFile;
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.internal.store.StoreException;
 import java.io.IOException;
 import java.util.Optional;
 

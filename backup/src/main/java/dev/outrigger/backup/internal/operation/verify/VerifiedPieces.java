@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.repository.pieces.Piece;
-import dev.outrigger.file.internal.Digests;
-import dev.outrigger.text.IoCause;
+import dev.outrigger.internal.file.Digests;
+import dev.outrigger.internal.text.IoCause;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;

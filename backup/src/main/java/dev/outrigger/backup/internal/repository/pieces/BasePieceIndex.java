@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.outrigger.backup.internal.context.BasePieceMemoryLimit;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

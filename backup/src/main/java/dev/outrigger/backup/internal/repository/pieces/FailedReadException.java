@@ -2,10 +2,10 @@ package dev.outrigger.backup.internal.repository.pieces;
 
 import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.internal.format.Damage;
-import dev.outrigger.backup.store.Diagnosis;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.backup.internal.store.Diagnosis;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.StoreException;
+import dev.outrigger.internal.text.Sentences;
 import java.io.IOException;
 
 /**

@@ -6,8 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.store.ObjectStatus;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.ObjectStatus;
+import dev.outrigger.backup.internal.store.StoredObject;
 import java.util.Optional;
 import java.util.regex.Pattern;
 

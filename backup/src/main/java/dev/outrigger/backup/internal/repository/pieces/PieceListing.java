@@ -3,9 +3,9 @@ package dev.outrigger.backup.internal.repository.pieces;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.StoredObject;
-import dev.outrigger.file.internal.Digests;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.backup.internal.store.StoredObject;
+import dev.outrigger.internal.file.Digests;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

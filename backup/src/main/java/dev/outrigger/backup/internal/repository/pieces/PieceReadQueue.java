@@ -2,9 +2,9 @@ package dev.outrigger.backup.internal.repository.pieces;
 
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.disk.CaughtFailures;
-import dev.outrigger.backup.store.ChunkedBytes;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.concurrent.DaemonThreadPool;
+import dev.outrigger.backup.internal.store.ChunkedBytes;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.internal.runtime.DaemonThreadPool;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

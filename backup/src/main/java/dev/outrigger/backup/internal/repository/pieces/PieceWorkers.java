@@ -2,9 +2,9 @@ package dev.outrigger.backup.internal.repository.pieces;
 
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BasePieceMemoryLimit;
-import dev.outrigger.backup.store.ChunkPool;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.concurrent.DaemonThreadPool;
+import dev.outrigger.backup.internal.store.ChunkPool;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.internal.runtime.DaemonThreadPool;
 import java.util.concurrent.Executor;
 
 /**

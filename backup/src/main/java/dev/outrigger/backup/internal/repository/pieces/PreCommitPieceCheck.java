@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
 import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
-import dev.outrigger.backup.store.ObjectStatus;
+import dev.outrigger.backup.internal.store.ObjectStatus;
 import java.io.IOException;
 import java.util.Optional;
 

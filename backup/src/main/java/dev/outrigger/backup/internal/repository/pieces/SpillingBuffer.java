@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
 import dev.outrigger.backup.internal.disk.UnnamedTempFiles;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.file.internal.FileFailures;
+import dev.outrigger.backup.internal.store.StoreException;
+import dev.outrigger.internal.file.FileFailures;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.repository.pieces;
 
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.backup.internal.store.StoredObject;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;

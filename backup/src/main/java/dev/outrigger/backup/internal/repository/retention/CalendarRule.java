@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.host.calendar.Schedule;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.KeptPeriods;
-import dev.outrigger.text.Bounds;
+import dev.outrigger.internal.text.Bounds;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;

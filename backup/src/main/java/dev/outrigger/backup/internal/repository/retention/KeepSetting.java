@@ -2,9 +2,9 @@ package dev.outrigger.backup.internal.repository.retention;
 
 import dev.outrigger.backup.internal.host.calendar.DurationText;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.ops.internal.BackupSettings;
+import dev.outrigger.internal.health.BackupSettings;
+import dev.outrigger.internal.text.TypedValues;
 import dev.outrigger.settings.Setting;
-import dev.outrigger.text.TypedValues;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;

@@ -17,7 +17,7 @@ import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep
 import dev.outrigger.backup.internal.repository.retention.ShrunkTables.Fall;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.internal.text.Sentences;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.util.ArrayList;

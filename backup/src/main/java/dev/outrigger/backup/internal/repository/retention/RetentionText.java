@@ -24,8 +24,8 @@ import dev.outrigger.backup.internal.repository.retention.KeepReason.WithoutInte
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Young;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Delete;
 import dev.outrigger.backup.internal.repository.retention.RetentionDecision.Keep;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.Location;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.repository.retention;
 
 import dev.outrigger.backup.internal.format.names.KeepRecordName;
-import dev.outrigger.text.Sentences;
+import dev.outrigger.internal.text.Sentences;
 
 /** The {@link KeepRecord} exists, but cannot be read. No rule may delete then. Clients may read the texts. */
 public final class UnreadableKeepRecordException extends Exception {

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.repository.series;
 
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.WriterName;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;

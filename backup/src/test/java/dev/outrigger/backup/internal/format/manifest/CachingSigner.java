@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Decodes each document once. Needs a store that returns the array that was written, as {@link
- * dev.outrigger.backup.store.MemoryStore} does. Used by one thread at a time.
+ * dev.outrigger.backup.internal.store.MemoryStore} does. Used by one thread at a time.
  */
 public final class CachingSigner extends ManifestSigner {
 

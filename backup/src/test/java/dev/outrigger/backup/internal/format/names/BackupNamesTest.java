@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.internal.format.manifest.HostProduct;
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectName;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;

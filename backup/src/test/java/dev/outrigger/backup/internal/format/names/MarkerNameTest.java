@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.format.names.MarkerName.Kind;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ObjectName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

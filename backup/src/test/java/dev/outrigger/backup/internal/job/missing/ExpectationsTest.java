@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.job.missing.Expectation.Backup;
 import dev.outrigger.backup.internal.job.missing.Expectations.State;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import org.junit.jupiter.api.Test;
 
 class ExpectationsTest {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import dev.outrigger.backup.store.Diagnosis;
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.internal.store.Diagnosis;
+import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.testing.LogCapture;

@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.job.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.outrigger.backup.store.StoreException;
+import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskOptions;
 import dev.outrigger.task.TaskProgress;

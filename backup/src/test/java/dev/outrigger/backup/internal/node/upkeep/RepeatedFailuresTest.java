@@ -11,7 +11,7 @@ import dev.outrigger.backup.internal.job.queue.TaskState;
 import dev.outrigger.backup.internal.job.schedule.EndedRun;
 import dev.outrigger.backup.internal.job.schedule.ScheduleRow;
 import dev.outrigger.backup.internal.job.schedule.ScheduledJob;
-import dev.outrigger.backup.store.Location;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.task.TaskId;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskResult;

@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.operation.create;
 
 import dev.outrigger.backup.internal.format.names.PieceName;
-import dev.outrigger.backup.store.ChunkedBytes;
-import dev.outrigger.backup.store.ObjectName;
-import dev.outrigger.backup.store.ObjectStore;
-import dev.outrigger.backup.store.StoredObject;
+import dev.outrigger.backup.internal.store.ChunkedBytes;
+import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectStore;
+import dev.outrigger.backup.internal.store.StoredObject;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.operation.create;
 
-import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.internal.store.MemoryStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

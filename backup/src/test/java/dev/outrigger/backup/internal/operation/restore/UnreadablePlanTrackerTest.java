@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.outrigger.backup.internal.repository.RepositoryFactory;
+import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.backup.spi.PlanStore;
-import dev.outrigger.backup.store.StoreException;
-import dev.outrigger.log.ExpectedFailure;
+import dev.outrigger.internal.runtime.ExpectedFailure;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.reflect.Proxy;

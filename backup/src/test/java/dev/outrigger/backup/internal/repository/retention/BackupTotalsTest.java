@@ -9,7 +9,7 @@ import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals.Group;
-import dev.outrigger.backup.store.StoreCapabilities;
+import dev.outrigger.backup.internal.store.StoreCapabilities;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

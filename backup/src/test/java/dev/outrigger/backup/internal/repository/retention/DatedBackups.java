@@ -13,9 +13,9 @@ import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.TableSizes;
 import dev.outrigger.backup.internal.repository.VerificationHistory;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.Location;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.outrigger.backup.tool.simulator;
 import dev.outrigger.backup.tool.simulator.Finding.Reason;
 import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
 import dev.outrigger.backup.tool.simulator.RestoreRules.Restore;
-import dev.outrigger.file.internal.FileTree;
+import dev.outrigger.internal.file.FileTree;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,16 +1,16 @@
 package dev.outrigger.backup.tool.simulator;
 
 import dev.outrigger.backup.internal.job.queue.Job;
+import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.simulator.Choices;
 import dev.outrigger.backup.simulator.Violation;
 import dev.outrigger.backup.spi.BackupPolicy;
-import dev.outrigger.backup.store.Location;
 import dev.outrigger.backup.tool.Run;
 import dev.outrigger.backup.tool.simulator.KeepSettings.Given;
 import dev.outrigger.backup.tool.simulator.Node.Presence;
 import dev.outrigger.backup.tool.simulator.RestoreRules.Restore;
-import dev.outrigger.file.internal.FileTree;
 import dev.outrigger.http.Method;
+import dev.outrigger.internal.file.FileTree;
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.testing.ManualClock;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.outrigger.example.bench.metrics;
 
+import dev.outrigger.internal.metrics.Exposition;
+import dev.outrigger.internal.metrics.ExpositionFormat;
+import dev.outrigger.internal.metrics.MetricsCollector;
+import dev.outrigger.internal.metrics.NameFilter;
 import dev.outrigger.metrics.PrometheusSource;
-import dev.outrigger.metrics.internal.Exposition;
-import dev.outrigger.metrics.internal.ExpositionFormat;
-import dev.outrigger.metrics.internal.MetricsCollector;
-import dev.outrigger.metrics.internal.model.NameFilter;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;

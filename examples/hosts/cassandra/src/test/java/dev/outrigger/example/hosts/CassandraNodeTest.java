@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.example.hosts.CassandraNode.TokenRanges;
 import dev.outrigger.example.hosts.check.HostCheck;
+import dev.outrigger.internal.cluster.RestartSafety;
 import dev.outrigger.netty.OpsSidecar;
-import dev.outrigger.ops.cluster.RestartSafety;
 import dev.outrigger.testing.FreePorts;
 import dev.outrigger.testing.Http;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import dev.outrigger.example.raft.engine.DivisionRole;
 import dev.outrigger.example.raft.engine.DivisionState;
 import dev.outrigger.example.raft.engine.DivisionView;
 import dev.outrigger.example.raft.engine.GroupName;
-import dev.outrigger.ops.cluster.RestartSafety;
+import dev.outrigger.internal.cluster.RestartSafety;
 import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.ShardStatus;
 import java.time.Duration;

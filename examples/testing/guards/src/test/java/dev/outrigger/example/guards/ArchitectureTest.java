@@ -1,5 +1,6 @@
 package dev.outrigger.example.guards;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
@@ -15,12 +16,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
-import com.tngtech.archunit.library.dependencies.SliceAssignment;
-import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import dev.outrigger.netty.SidecarStartException;
+import dev.outrigger.ops.UnsupportedLibraryException;
 import dev.outrigger.testing.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,20 +42,20 @@ class ArchitectureTest {
     private static final JavaClasses OURS = MainClasses.ALL;
 
     private static final String OPS = "dev.outrigger.ops..";
-    private static final String HTTP = "dev.outrigger.http..";
+    private static final String HTTP = "dev.outrigger..http..";
+    private static final String INTERNAL = "dev.outrigger..internal..";
     private static final String TASK = "dev.outrigger.task..";
     private static final String NETTY = "dev.outrigger.netty..";
     private static final String TOOL = "dev.outrigger.backup.tool..";
     private static final String EXAMPLES = "dev.outrigger.example..";
 
-    /** The layers of the architecture page. A package belongs to the first layer that names it, or else to the model. */
+    /** The layers of the architecture page. A package belongs to the first layer that names it, or else to the features. */
     private enum Layer {
-        FOUNDATION("concurrent..", "file..", "json..", "log..", "secrets..", "settings..", "text.."),
-        MODEL("ops.internal.."),
-        ROUTES("ops.*.."),
+        FOUNDATION("internal.[text|runtime|file]..", "file..", "json..", "secrets..", "settings.."),
+        FEATURES(),
         SERVER("netty.."),
         BACKUP_DISK("backup.internal.disk.."),
-        BACKUP_HOST("backup.internal.host..", "backup.[spi|store].."),
+        BACKUP_HOST("backup.internal.[host|store]..", "backup.spi.."),
         BACKUP_FORMAT("backup.internal.format.."),
         BACKUP_CONTEXT("backup.internal.context..", "backup.internal.directory..", "backup.directory.."),
         BACKUP_REPOSITORY("backup.internal.repository.."),
@@ -76,7 +76,7 @@ class ArchitectureTest {
             return Stream.of(values())
                     .filter(layer -> layer.named.test(type))
                     .findFirst()
-                    .orElse(MODEL);
+                    .orElse(FEATURES);
         }
 
         DescribedPredicate<JavaClass> classes() {
@@ -89,9 +89,8 @@ class ArchitectureTest {
         Set<Layer> below() {
             return switch (this) {
                 case FOUNDATION -> Set.of();
-                case MODEL -> Set.of(FOUNDATION);
-                case ROUTES, BACKUP_DISK -> MODEL.andBelow();
-                case SERVER -> ROUTES.andBelow();
+                case FEATURES -> Set.of(FOUNDATION);
+                case SERVER, BACKUP_DISK -> FEATURES.andBelow();
                 case BACKUP_HOST -> BACKUP_DISK.andBelow();
                 case BACKUP_FORMAT -> BACKUP_HOST.andBelow();
                 case BACKUP_CONTEXT -> BACKUP_FORMAT.andBelow();
@@ -121,7 +120,9 @@ class ArchitectureTest {
                     ? layers.whereLayer(layer.name()).mayNotAccessAnyLayer()
                     : layers.whereLayer(layer.name()).mayOnlyAccessLayers(below);
         }
-        holds(layers.as("a layer uses only the layers below it (docs/design/architecture.md#layers)"));
+        // Hosts catch this exception, so it lies in a package that they import.
+        holds(layers.ignoreDependency(alwaysTrue(), belongToAnyOf(UnsupportedLibraryException.class))
+                .as("a layer uses only the layers below it (docs/design/architecture.md#layers)"));
     }
 
     @Test
@@ -141,67 +142,27 @@ class ArchitectureTest {
         }
         assertThat(OURS.stream().filter(type -> type.getName().startsWith(ROOT + "backup.")))
                 .as("each package of the module backup is in one of its layers")
-                .noneMatch(type -> Layer.of(type) == Layer.MODEL);
+                .noneMatch(type -> Layer.of(type) == Layer.FEATURES);
     }
 
-    /**
-     * A package such as {@code health.internal} is the hidden half of {@code health}, so the two count as one. The
-     * server throws {@link SidecarStartException}, which must be in the package that hosts import.
-     */
+    /** A public type may hand its work to the internal code that uses it. */
     @Test
     void packagesFormNoCycle() {
-        SliceAssignment packages = new SliceAssignment() {
-            @Override
-            public SliceIdentifier getIdentifierOf(JavaClass type) {
-                return type.getPackageName().startsWith(ROOT)
-                        ? SliceIdentifier.of(type.getPackageName()
-                                .replaceFirst("\\.internal$|(?<=outrigger\\.metrics)\\.internal\\..*", ""))
-                        : SliceIdentifier.ignore();
-            }
-
-            @Override
-            public String getDescription() {
-                return "packages";
-            }
-        };
-        holds(slices().assignedFrom(packages)
+        holds(slices().matching(ROOT + "(**)")
                 .should()
                 .beFreeOfCycles()
-                .ignoreDependency(resideInAPackage(NETTY), belongToAnyOf(SidecarStartException.class)));
+                .ignoreDependency(not(resideInAPackage(INTERNAL)), resideInAPackage(INTERNAL)));
     }
 
-    /** These packages are the hidden half of {@code metrics} together, so the rule above does not look between them. */
     @Test
-    void metricsTakeOneWayFromTheSourceToTheWriter() {
-        String internal = "dev.outrigger.metrics.internal";
-        holds(layeredArchitecture()
-                .consideringOnlyDependenciesInLayers()
-                .layer("encoding")
-                .definedBy(internal + ".encoding")
-                .layer("model")
-                .definedBy(internal + ".model")
-                .layer("sources")
-                .definedBy(internal + ".[jmx|simpleclient|clientjava]")
-                .layer("collect")
-                .definedBy(internal + ".collect")
-                .layer("repair")
-                .definedBy(internal + ".repair")
-                .layer("write")
-                .definedBy(internal + ".write")
-                .layer("scrape")
-                .definedBy(internal)
-                .whereLayer("encoding")
-                .mayNotAccessAnyLayer()
-                .whereLayer("model")
-                .mayOnlyAccessLayers("encoding")
-                .whereLayer("sources")
-                .mayOnlyAccessLayers("collect", "model", "encoding")
-                .whereLayer("collect")
-                .mayOnlyAccessLayers("model")
-                .whereLayer("repair")
-                .mayOnlyAccessLayers("model")
-                .whereLayer("write")
-                .mayOnlyAccessLayers("repair", "model", "encoding"));
+    void aPublicTypeOfTheLibraryIsListedOrInternal() throws IOException {
+        assertThat(OURS.stream()
+                        .filter(arePublished().and(not(resideInAnyPackage(INTERNAL, ROOT + "agent.."))))
+                        .filter(type ->
+                                type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC)))
+                .extracting(JavaClass::getName)
+                .isNotEmpty()
+                .isSubsetOf(Files.readAllLines(ProjectFiles.file("config/public-types.txt")));
     }
 
     @Test
@@ -257,27 +218,27 @@ class ArchitectureTest {
     @Test
     void eachForeignLibraryHasOnePlace() {
         onlyIn("dev.outrigger.json..", "com.fasterxml.jackson..");
-        onlyIn("dev.outrigger.metrics..", "io.prometheus..");
+        onlyIn("dev.outrigger..metrics..", "io.prometheus..");
         onlyIn(NETTY, "io.netty..");
-        onlyIn("dev.outrigger.log..", "org.slf4j");
+        onlyIn("dev.outrigger.internal.runtime", "org.slf4j");
         onlyIn("dev.outrigger.backup.internal.format.archive.tar", "com.github.luben..");
         onlyIn("dev.outrigger.backup.internal.format.archive.tar", "org.apache.commons..");
-        onlyIn("dev.outrigger.backup.store.s3", "software.amazon..");
+        onlyIn("dev.outrigger.backup.internal.store.s3", "software.amazon..");
         onlyIn("dev.outrigger.backup.internal.format.encryption", "com.exceptionfactory..");
     }
 
     /** Any call of a logger can block. The methods of LogThread are called with the current thread as their object. */
     @Test
     void onlyTheLogThreadCallsALogger() {
-        String thread = "dev.outrigger.log.LogThread";
+        String thread = "dev.outrigger.internal.runtime.LogThread";
         holds(noClasses()
                 .that(arePublished())
                 .and()
-                .haveNameNotMatching(thread + "|dev.outrigger.log.KeyValueLogger")
+                .haveNameNotMatching(thread + "|dev.outrigger.internal.runtime.KeyValueLogger")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching("org.slf4j.(?!event.Level).*|java.util.logging.*|java.lang.System.Logger.*"
-                        + "|io.netty.util.internal.logging.*|dev.outrigger.log.KeyValueLogger"));
+                        + "|io.netty.util.internal.logging.*|dev.outrigger.internal.runtime.KeyValueLogger"));
         JavaClass logThread = OURS.get(thread);
         assertThat(logThread.getMethodCallsToSelf())
                 .filteredOn(call -> !call.getOriginOwner().equals(logThread))
@@ -291,7 +252,7 @@ class ArchitectureTest {
     /** Each such wait takes its whole time while the log is blocked. */
     @Test
     void theLogIsAwaitedOnlyWhereTheProcessMayEndNext() {
-        assertThat(OURS.get("dev.outrigger.log.LogQueue").getMethodCallsToSelf())
+        assertThat(OURS.get("dev.outrigger.internal.runtime.LogQueue").getMethodCallsToSelf())
                 .filteredOn(call -> call.getName().equals("flush"))
                 .extracting(call -> call.getOrigin())
                 .filteredOn(caller -> !caller.getName().equals("close"))

@@ -27,7 +27,7 @@ class BackupArchitectureTest {
 
     private static final JavaClasses BACKUP = MainClasses.ALL.that(resideInAPackage("dev.outrigger.backup.."));
 
-    private static final JavaClass STORE = type("store.ObjectStore");
+    private static final JavaClass STORE = type("internal.store.ObjectStore");
 
     @Test
     void onlyTheRepositoryUsesAStore() {
@@ -40,9 +40,9 @@ class BackupArchitectureTest {
     @Test
     void theToolHasNoStoreButOneThatRefusesWrites() {
         assertThat(Stream.of(
-                                "store.ObjectStore",
-                                "store.file.DirectoryStore",
-                                "store.s3.S3Store",
+                                "internal.store.ObjectStore",
+                                "internal.store.file.DirectoryStore",
+                                "internal.store.s3.S3Store",
                                 "internal.repository.ObjectStoreFactory")
                         .flatMap(name -> users(type(name)))
                         .filter(outside("tool").negate())
@@ -72,7 +72,7 @@ class BackupArchitectureTest {
     /** A marker and the result of a verification contain names, which are read as they are. */
     @Test
     void onlyOnePackageBuildsFileNames() {
-        assertThat(callers(call -> call.getTargetOwner().equals(type("store.ObjectName"))
+        assertThat(callers(call -> call.getTargetOwner().equals(type("internal.store.ObjectName"))
                                 && call.getName().equals("<init>"))
                         .filter(outside("internal.format.names"))
                         .map(BackupArchitectureTest::file))
@@ -163,7 +163,7 @@ class BackupArchitectureTest {
     /** Returns the classes outside the stores that make such a call, also by a method reference, or use such a field. */
     private static Stream<JavaClass> callers(Predicate<JavaAccess<?>> which) {
         return BACKUP.stream()
-                .filter(outside("store"))
+                .filter(outside("internal.store"))
                 .filter(type -> type.getAccessesFromSelf().stream().anyMatch(which));
     }
 

@@ -1,6 +1,6 @@
 package dev.outrigger.backup.internal.format.archive.tar;
 
-import dev.outrigger.text.Bounds;
+import dev.outrigger.internal.text.Bounds;
 import java.util.regex.Pattern;
 
 /**

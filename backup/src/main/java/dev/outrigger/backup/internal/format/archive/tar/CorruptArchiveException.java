@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.format.archive.tar;
 
 import dev.outrigger.backup.internal.format.Damage;
-import dev.outrigger.log.ExpectedFailure;
+import dev.outrigger.internal.runtime.ExpectedFailure;
 import java.io.IOException;
 
 /**

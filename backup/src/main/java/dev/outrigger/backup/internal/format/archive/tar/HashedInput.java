@@ -2,7 +2,7 @@ package dev.outrigger.backup.internal.format.archive.tar;
 
 import dev.outrigger.backup.internal.disk.BlockInputStream;
 import dev.outrigger.backup.internal.disk.CaughtFailures;
-import dev.outrigger.file.internal.Digests;
+import dev.outrigger.internal.file.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;

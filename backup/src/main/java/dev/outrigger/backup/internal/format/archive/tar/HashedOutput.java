@@ -1,7 +1,7 @@
 package dev.outrigger.backup.internal.format.archive.tar;
 
 import dev.outrigger.backup.internal.disk.BlockOutputStream;
-import dev.outrigger.file.internal.Digests;
+import dev.outrigger.internal.file.Digests;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;

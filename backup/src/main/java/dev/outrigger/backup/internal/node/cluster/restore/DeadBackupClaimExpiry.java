@@ -6,7 +6,7 @@ import dev.outrigger.backup.internal.job.BackupRestoreOrder;
 import dev.outrigger.backup.internal.job.JobServices;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.spi.ShardPlacement;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

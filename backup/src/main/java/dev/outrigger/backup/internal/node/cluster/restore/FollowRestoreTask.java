@@ -11,7 +11,7 @@ import dev.outrigger.backup.internal.operation.restore.SwitchAdvice;
 import dev.outrigger.backup.internal.operation.restore.TableRestoreOutcome;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.task.TaskFailure;
 import dev.outrigger.task.TaskProgress;
 import dev.outrigger.task.TaskResult;

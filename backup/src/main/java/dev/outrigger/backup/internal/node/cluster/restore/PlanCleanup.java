@@ -5,7 +5,7 @@ import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Executor;

@@ -1,8 +1,8 @@
 package dev.outrigger.backup.internal.node.cluster.restore;
 
-import dev.outrigger.concurrent.DaemonThreadPool;
-import dev.outrigger.concurrent.RepeatingThread;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.DaemonThreadPool;
+import dev.outrigger.internal.runtime.Log;
+import dev.outrigger.internal.runtime.RepeatingThread;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.operation.restore.PlannedTable;
 import dev.outrigger.backup.internal.operation.restore.TableState;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.log.Log;
+import dev.outrigger.internal.runtime.Log;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -6,10 +6,10 @@ import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.operation.restore.PlannedTable;
 import dev.outrigger.backup.internal.operation.restore.RestorePlan;
 import dev.outrigger.backup.internal.operation.restore.RestorePlans;
+import dev.outrigger.backup.internal.store.ExplainedException;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.backup.store.ExplainedException;
 import dev.outrigger.cluster.NodeAddress;
 import java.io.IOException;
 import java.util.HashSet;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * for the same table at the same time, each sees the other's draft, and both reject their request. A plan that replaces tables may take them
  * over from canceled plans. Safe for use by many threads.
  */
-public final class RestorePlanPublisher {
+final class RestorePlanPublisher {
 
     private final ShardPlacement placement;
     private final RestorePlans plans;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.node.cluster.restore.RestoreSimulation.Event;
 import dev.outrigger.backup.internal.operation.restore.RestoreFixture;
-import dev.outrigger.backup.store.MemoryStore;
+import dev.outrigger.backup.internal.store.MemoryStore;
 import dev.outrigger.testing.StressRun;
 import dev.outrigger.testing.TestFiles;
 import java.io.IOException;

@@ -17,7 +17,7 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardPlacement;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
-import dev.outrigger.health.internal.JobPauses;
+import dev.outrigger.internal.health.JobPauses;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,0 +1,98 @@
+package dev.outrigger.backup.internal.store;
+
+import dev.outrigger.backup.internal.store.StoreException.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The roots under which the host allows backups. Without them, anybody who may request a backup could send data to any bucket, or write to
+ * any directory. Immutable. Without a root, no location is allowed.
+ */
+public final class AllowedLocations {
+
+    private final List<Location> roots;
+
+    private AllowedLocations(List<Location> roots) {
+        this.roots = roots;
+    }
+
+    /** Allows the given locations and everything under them. */
+    public static AllowedLocations of(Collection<? extends Location> roots) {
+        return new AllowedLocations(List.copyOf(roots));
+    }
+
+    /**
+     * Checks that a location is at or under a root. Resolves the links of a directory first. Reads the file system, and may block.
+     *
+     * @throws LocationNotAllowedException if it is not
+     * @throws StoreException if the check fails, for example because the root does not exist
+     */
+    public void check(Location location) throws IOException {
+        if (location instanceof FileLocation file) {
+            try {
+                resolve(file);
+            } catch (IOException e) {
+                throw StoreException.of(e);
+            }
+        } else if (roots.stream().noneMatch(root -> root.contains(location))) {
+            throw new LocationNotAllowedException(location, roots);
+        }
+    }
+
+    /**
+     * Resolves the links of a location. The directory need not exist, but its root must: an empty mount point is not the disk.
+     *
+     * @throws LocationNotAllowedException if it is not under a root
+     */
+    public Path resolve(FileLocation location) throws IOException {
+        Path directory = toRealPath(location);
+        // This includes a root below another root: the first write would create it on the wrong disk.
+        for (FileLocation root : fileRoots().filter(r -> r.contains(location)).toList()) {
+            if (!Files.isDirectory(root.directory())) {
+                throw new StoreException(
+                        Kind.WAIT,
+                        "The directory " + root.directory() + " for backups does not exist or cannot be entered.",
+                        "Mount its disk, create it or check its permissions: the node does not create it.");
+            }
+        }
+        for (FileLocation root : fileRoots().toList()) {
+            if (Files.isDirectory(root.directory())
+                    && directory.startsWith(root.directory().toRealPath())) {
+                return directory;
+            }
+        }
+        throw new LocationNotAllowedException(location, roots);
+    }
+
+    private Stream<FileLocation> fileRoots() {
+        return roots.stream().filter(FileLocation.class::isInstance).map(FileLocation.class::cast);
+    }
+
+    /** Resolves the links of the part of the path that exists. */
+    private Path toRealPath(FileLocation location) throws IOException {
+        Path path = location.directory();
+        Path ancestor = path;
+        while (true) {
+            try {
+                return ancestor.toRealPath().resolve(ancestor.relativize(path)).normalize();
+            } catch (NoSuchFileException e) {
+                if (Files.isSymbolicLink(ancestor)) { // The target does not exist yet, so it could be created anywhere.
+                    throw new LocationNotAllowedException(location, roots);
+                }
+                if (Files.exists(ancestor, LinkOption.NOFOLLOW_LINKS)) {
+                    continue; // It has just been created.
+                }
+                ancestor = ancestor.getParent();
+                if (ancestor == null) {
+                    throw e;
+                }
+            }
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** The stores of backups: directories and S3 buckets behind one interface. */
-@NullMarked
-package dev.outrigger.backup.store;
-
-import org.jspecify.annotations.NullMarked;

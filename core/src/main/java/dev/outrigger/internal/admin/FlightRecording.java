@@ -1,0 +1,125 @@
+package dev.outrigger.internal.admin;
+
+import dev.outrigger.http.Problem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.text.ParseException;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import jdk.jfr.Configuration;
+import jdk.jfr.FlightRecorder;
+import jdk.jfr.Recording;
+import jdk.jfr.RecordingState;
+import jdk.jfr.consumer.RecordingFile;
+
+/**
+ * A recording of Java's Flight Recorder, without the events that contain the environment, system properties or command
+ * lines. This is the only class in this package that uses the optional module {@code jdk.jfr}. Not thread-safe.
+ *
+ * <p>The recorder writes one stream of events for all recordings of the process, so the file also contains events that
+ * another recording has enabled. Therefore this recording does not start while another one records secrets, and its
+ * file is searched for secrets before it is sent.
+ */
+record FlightRecording(Recording recording) implements AutoCloseable {
+
+    static final long MAX_BYTES = 256L * 1024 * 1024;
+
+    /** Events that may contain secrets: variables, properties, arguments and flags of this and other processes. */
+    private static final Set<String> SECRET_EVENTS = Set.of(
+            "jdk.InitialEnvironmentVariable",
+            "jdk.InitialSystemProperty",
+            "jdk.InitialSecurityProperty",
+            "jdk.JVMInformation",
+            "jdk.JavaAgent",
+            "jdk.NativeAgent",
+            "jdk.ProcessStart",
+            "jdk.StringFlag",
+            "jdk.StringFlagChanged",
+            "jdk.SystemProcess");
+
+    private static final String ENABLED_SUFFIX = "#enabled";
+
+    /**
+     * Starts a recording.
+     *
+     * @throws dev.outrigger.http.ProblemException with 501 if this Java has no recorder, with 409 if another recording
+     *     records secrets
+     */
+    static FlightRecording start() throws IOException, ParseException {
+        if (!FlightRecorder.isAvailable()) {
+            throw RecordingRoute.unavailable();
+        }
+        boolean conflict = FlightRecorder.getFlightRecorder().getRecordings().stream()
+                .anyMatch(other -> other.getState() == RecordingState.RUNNING && recordsSecrets(other.getSettings()));
+        if (conflict) {
+            throw secretsConflict();
+        }
+        Recording recording = new Recording(settings());
+        recording.setName("outrigger");
+        recording.setMaxSize(MAX_BYTES);
+        recording.start();
+        return new FlightRecording(recording);
+    }
+
+    private static Map<String, String> settings() throws IOException, ParseException {
+        Map<String, String> settings = Configuration.getConfiguration("default").getSettings().entrySet().stream()
+                .filter(setting -> !SECRET_EVENTS.contains(eventName(setting.getKey())))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        SECRET_EVENTS.forEach(name -> settings.put(name + ENABLED_SUFFIX, "false"));
+        return settings;
+    }
+
+    private static String eventName(String setting) {
+        return setting.substring(0, Math.max(setting.indexOf('#'), 0));
+    }
+
+    private static boolean recordsSecrets(Map<String, String> settings) {
+        return SECRET_EVENTS.stream().anyMatch(name -> "true".equals(settings.get(name + ENABLED_SUFFIX)));
+    }
+
+    private static RuntimeException secretsConflict() {
+        return Problem.of(
+                        409,
+                        "Another recording of this process records its environment or command line, which may have secrets. Stop it (jcmd PID JFR.stop), or wait until it ends.")
+                .asException();
+    }
+
+    /**
+     * Stops the recording, and returns its file. The caller must delete the file.
+     *
+     * @throws dev.outrigger.http.ProblemException with 409 if the file contains secrets that another recording has
+     *     enabled
+     */
+    Path stop() throws IOException {
+        Path file = Files.createTempFile("outrigger-", ".jfr"); // Only this user can read it.
+        try {
+            recording.stop();
+            recording.dump(file);
+            requireNoSecrets(file);
+            return file;
+        } catch (IOException | RuntimeException e) {
+            Files.deleteIfExists(file);
+            throw e;
+        } finally {
+            recording.close();
+        }
+    }
+
+    private static void requireNoSecrets(Path file) throws IOException {
+        try (RecordingFile events = new RecordingFile(file)) {
+            while (events.hasMoreEvents()) {
+                if (SECRET_EVENTS.contains(events.readEvent().getEventType().getName())) {
+                    throw secretsConflict();
+                }
+            }
+        }
+    }
+
+    /** Stops the recording, if it still runs, and discards it. */
+    @Override
+    public void close() {
+        recording.close();
+    }
+}

@@ -1,0 +1,27 @@
+package dev.outrigger.internal.health;
+
+import dev.outrigger.shard.ShardRule;
+import java.util.Optional;
+
+/**
+ * How the shards decide the probes. Immutable.
+ *
+ * @param ready decides {@code /ready}
+ * @param quickId the shard that decides {@code /health/quick}, unless a rule does. If no shard is open, or the shards are named, {@code ready} decides
+ * @param quick decides {@code /health/quick} in place of one shard
+ */
+record ShardRules(ShardRule ready, int quickId, Optional<ShardRule> quick) {
+
+    boolean failedProviderFailsReady() {
+        return failsWithProvider(ready);
+    }
+
+    boolean failedProviderFailsQuick() {
+        return failsWithProvider(quick.orElse(ready));
+    }
+
+    /** No other rule can be asked, because nothing is known about the shards of a provider that fails, not even that there are none. */
+    private static boolean failsWithProvider(ShardRule rule) {
+        return !ShardRule.none().equals(rule);
+    }
+}

@@ -1,5 +1,0 @@
-/** Built-in routes for operators: clients, threads, flight recordings, secrets, the list of routes, and their metrics. */
-@NullMarked
-package dev.outrigger.ops.admin;
-
-import org.jspecify.annotations.NullMarked;
