@@ -36,8 +36,11 @@ final class HollowPieces {
     ObjectStore in(ObjectStore real) throws IOException {
         ObjectStore others = real.pieces();
         ObjectStore pieces = proxy((proxy, method, arguments) -> answer(others, method, arguments));
-        return proxy((proxy, method, arguments) ->
-                method.getName().equals("pieces") ? pieces : call(real, method, arguments));
+        return proxy((proxy, method, arguments) -> switch (method.getName()) {
+            case "pieces" -> pieces;
+            case "forCaller" -> in((ObjectStore) call(real, method, arguments));
+            default -> call(real, method, arguments);
+        });
     }
 
     private Object answer(ObjectStore others, Method method, Object[] arguments) throws Throwable {

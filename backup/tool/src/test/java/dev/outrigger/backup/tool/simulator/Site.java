@@ -77,7 +77,7 @@ final class Site {
         return stored.computeIfAbsent(isMounted + "/" + manifest, any -> clock.instant());
     }
 
-    /** Returns a store that dates manifests by the simulated clock, since a directory has the real one. */
+    /** Returns a store that dates manifests by the simulated clock, since a directory has the real one. So do the stores that it returns. */
     ObjectStore withClock(ObjectStore store) {
         InvocationHandler handler = (proxy, method, arguments) -> {
             if (method.getName().equals("modifiedAt")
@@ -86,7 +86,8 @@ final class Site {
                 return store.modifiedAt(name).map(real -> storedAt(name.value()));
             }
             try {
-                return method.invoke(store, arguments);
+                Object result = method.invoke(store, arguments);
+                return result instanceof ObjectStore view ? withClock(view) : result;
             } catch (InvocationTargetException e) {
                 throw e.getCause();
             }
