@@ -37,14 +37,4 @@ public final class TextFile {
         }
         return String.join("\n", lines);
     }
-
-    /**
-     * Returns the bytes of a file, for a parser of the host. Any thread may call this.
-     *
-     * @param maxBytes the size of the largest file, in whole MiB
-     * @throws IOException if the file cannot be read, or is larger
-     */
-    public static byte[] readBytes(Path file, int maxBytes) throws IOException {
-        return BoundedInput.read(file, maxBytes);
-    }
 }

@@ -1,6 +1,6 @@
 package dev.outrigger.agent;
 
-import dev.outrigger.file.TextFile;
+import dev.outrigger.internal.file.BoundedInput;
 import dev.outrigger.netty.Tls;
 import dev.outrigger.settings.Setting;
 import dev.outrigger.settings.Settings;
@@ -163,7 +163,7 @@ record ExporterTls(Tls identity, List<UnaryOperator<Tls>> restrictions) {
             Path file = keys.at("filename", () -> Path.of(filename));
             String password =
                     variables.text(keys, "password").orElseGet(() -> System.getProperty(property + "Password", ""));
-            try (InputStream in = new ByteArrayInputStream(TextFile.readBytes(file, MAX_STORE_BYTES))) {
+            try (InputStream in = new ByteArrayInputStream(BoundedInput.read(file, MAX_STORE_BYTES))) {
                 KeyStore content = KeyStore.getInstance("PKCS12"); // It reads JKS too.
                 content.load(in, password.isEmpty() ? null : password.toCharArray());
                 return new Store(keys, file, password, content);

@@ -2,7 +2,7 @@ package dev.outrigger.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.file.TextFile;
+import dev.outrigger.internal.file.BoundedInput;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -106,7 +106,7 @@ final class YamlDocument {
     static byte[] contentOf(Path file) {
         String cause;
         try {
-            return TextFile.readBytes(file, MAX_BYTES);
+            return BoundedInput.read(file, MAX_BYTES);
         } catch (NoSuchFileException e) {
             cause = "The file does not exist. Check the path"
                     + (file.isAbsolute() ? "." : ", which is relative to " + System.getProperty("user.dir") + ".");

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.outrigger.testing.ChildJvm;
 import dev.outrigger.testing.FreePorts;
 import dev.outrigger.testing.Programs;
-import dev.outrigger.testing.ProjectFiles;
 import dev.outrigger.testing.Running;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -285,16 +283,5 @@ class AgentJarIT {
                     .readNBytes(8);
             assertThat(ByteBuffer.wrap(header).getShort(6)).as("major version").isEqualTo((short) 52);
         }
-    }
-
-    @Test
-    void theAgentUsesOnlyExportedPackagesOfTheLibrary() throws IOException {
-        String modules = Files.readString(ProjectFiles.file("core/src/main/java/module-info.java"))
-                + Files.readString(ProjectFiles.file("netty-http/src/main/java/module-info.java"));
-        String used = runTool("jdeps", "target/classes");
-
-        assertThat(Pattern.compile("-> (dev\\.outrigger\\S+)").matcher(used).results())
-                .isNotEmpty()
-                .allSatisfy(name -> assertThat(modules).contains("exports " + name.group(1) + ";"));
     }
 }

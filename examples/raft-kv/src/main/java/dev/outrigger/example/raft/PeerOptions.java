@@ -8,7 +8,6 @@ import dev.outrigger.example.kv.CommandLine;
 import dev.outrigger.example.kv.SidecarAccess;
 import dev.outrigger.example.kv.UsageException;
 import dev.outrigger.file.TextFile;
-import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.secrets.SecretValue;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -70,17 +69,8 @@ public record PeerOptions(Optional<Path> tokenFile, Optional<Path> authorities) 
         return SecretValue.of(TextFile.read(file).strip());
     }
 
-    /** The JDK reads DER too, but a byte order mark would hide the first block of PEM from it. */
-    private static byte[] readAuthorities(Path file) throws IOException {
-        try {
-            return TextFile.read(file).getBytes(UTF_8);
-        } catch (UnusableFileException e) {
-            return TextFile.readBytes(file, 1 << 20);
-        }
-    }
-
     private static SSLContext createSslContext(Path file) throws IOException {
-        try (InputStream in = new ByteArrayInputStream(readAuthorities(file))) {
+        try (InputStream in = new ByteArrayInputStream(TextFile.read(file).getBytes(UTF_8))) {
             KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
             int count = 0;

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.repository.TableSizes;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Shrunk;
 import dev.outrigger.backup.spi.TableName;
 import java.util.ArrayList;
