@@ -47,6 +47,7 @@ final class ReplacementQuery implements NewMemberQuery {
             return new NewClusterQuery.Answers(false, List.of(), true);
         }
         List<ReplacementState> states = new ArrayList<>();
+        boolean hasOtherVersion = false;
         for (Map.Entry<NodeAddress, URI> member : others.entrySet()) {
             try {
                 Optional<JsonObject> state = field(member.getValue(), "state");
@@ -54,11 +55,13 @@ final class ReplacementQuery implements NewMemberQuery {
                     return new NewClusterQuery.Answers(true, List.of(), false);
                 }
                 states.add(ReplacementState.read(state.get()));
+            } catch (PeerException.OtherVersion e) {
+                hasOtherVersion = true; // It runs, and may have the data, whatever the new members say.
             } catch (IOException | RuntimeException e) { // The host's supplier of the token may fail.
                 LOG.debug("Member {} did not tell whether it is new", member.getKey(), e);
             }
         }
-        return new NewClusterQuery.Answers(false, states, states.isEmpty() && !others.isEmpty());
+        return new NewClusterQuery.Answers(false, states, hasOtherVersion || (states.isEmpty() && !others.isEmpty()));
     }
 
     @Override

@@ -17,7 +17,7 @@ public interface NewClusterQuery {
      *
      * @param established whether a member was upgraded, or knows that the replacement notice has ended
      * @param states of the members that have started with a new state directory
-     * @param unknown whether there may be other members, but none has answered
+     * @param unknown whether there may be other members but none has answered, or one has another version of the protocol
      */
     record Answers(boolean established, List<ReplacementState> states, boolean unknown) {}
 }

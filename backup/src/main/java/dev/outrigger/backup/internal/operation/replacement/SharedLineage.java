@@ -144,7 +144,7 @@ public final class SharedLineage {
         return isDue;
     }
 
-    /** Asks the members whether the cluster is new: a joining member has their data, except for a {@link ShardLoss}. Returns false if none answers. */
+    /** Asks the members whether the cluster is new: a joining member has their data, except for a {@link ShardLoss}. Returns false if they do not tell. */
     boolean askMembers() throws IOException {
         Optional<Instant> before = since();
         if (before.isEmpty()) {
