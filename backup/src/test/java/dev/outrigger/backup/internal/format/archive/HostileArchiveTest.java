@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -437,8 +438,27 @@ class HostileArchiveTest {
 
         assertRejected(tar, concat(whole, bytes("no frame")), "the archive is malformed or cut short");
         assertRejected(tar, concat(whole, new byte[] {0}), "the archive is malformed or cut short");
-        assertRejected(tar, concat(whole, Arrays.copyOf(whole, 4)), "the archive is malformed or cut short");
         assertRejected(tar, concat(whole, Arrays.copyOf(whole, whole.length - 1)), "the archive unpacks to more bytes");
+    }
+
+    /** Older versions of zstd-jni ignore it. It has no content, and the hash of the archive covers it. */
+    @Test
+    @Tag("newest")
+    void theBeginningOfAFrameAfterTheLastOneIsRefused() throws Exception {
+        TarBuilder tar = new TarBuilder().file("a", "1");
+        byte[] whole = TarBuilder.compress(tar.raw());
+
+        assertRejected(tar, concat(whole, Arrays.copyOf(whole, 4)), "the archive is malformed or cut short");
+    }
+
+    /** The limit of the window does not apply to the formats before zstd 0.8, which older versions of zstd-jni still decode. */
+    @Test
+    @Tag("newest")
+    void aFrameOfAnObsoleteFormatIsRefused() throws Exception {
+        TarBuilder tar = new TarBuilder().file("a", "1");
+        byte[] empty = {0x27, (byte) 0xb5, 0x2f, (byte) 0xfd, 0, (byte) 0x88, (byte) 0xc0, 0, 0};
+
+        assertRejected(tar, concat(empty, TarBuilder.compress(tar.raw())), "the archive is malformed");
     }
 
     @ParameterizedTest
