@@ -39,7 +39,6 @@ public final class ResumingInputStream extends BlockInputStream {
      * @param maxFailures the number of failures in a row after which it gives up
      */
     public ResumingInputStream(InputStream first, Source source, int maxFailures) {
-
         this.in = first;
         this.source = source;
         this.maxFailures = maxFailures;
@@ -47,7 +46,6 @@ public final class ResumingInputStream extends BlockInputStream {
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
-
         while (true) {
             try {
                 int read = in.read(bytes, offset, length);

@@ -54,7 +54,6 @@ final class LocationProblemScan {
 
     /** @param findings those that wait for an acknowledgement, also if they are no problem yet */
     record Result(List<UpkeepProblem> problems, List<Finding> findings) {
-
         boolean isEmpty() {
             return problems.isEmpty() && findings.isEmpty();
         }
@@ -149,7 +148,6 @@ final class LocationProblemScan {
 
     /** Reads the backups, and notes what their safeguards have found. */
     private List<WriterBackup> readBackups(BackupPolicy policy) throws IOException, BadManifestException {
-
         try {
             RetentionFindings read = RetentionFindings.read(context, repository, policy);
             for (RetentionFindings.Entry entry : read.entries()) {

@@ -60,7 +60,6 @@ final class CatalogScan implements BackupRepository.Visitor {
      * @param limit the largest number of backups on the page
      */
     CatalogScan(BackupRepository repository, Observer retention, Predicate<CatalogPosition> wanted, int limit) {
-
         this.reader = repository.listedManifests();
         this.summaries = repository.summaries();
         this.retention = retention;
@@ -87,7 +86,6 @@ final class CatalogScan implements BackupRepository.Visitor {
 
     /** The objects of a backup: its manifest, the restores that use it, and the results of its verifications. */
     record Listed(BackupId id, StoredObject manifest, List<MarkerName> restores, VerificationHistory results) {
-
         ManifestBatchReader.Entry entry() {
             return ManifestBatchReader.Entry.of(id, manifest);
         }
@@ -98,7 +96,6 @@ final class CatalogScan implements BackupRepository.Visitor {
      * @param error why the store has not returned the manifest
      */
     record Found(Listed listed, CatalogPosition position, Optional<BackupSummary> summary, Optional<String> error) {
-
         static Found of(Listed listed, BackupSummary summary) {
             CatalogPosition position =
                     new CatalogPosition(Optional.of(summary.contents().time()), listed.id());

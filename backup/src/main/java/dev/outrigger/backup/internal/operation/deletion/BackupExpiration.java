@@ -57,7 +57,6 @@ public final class BackupExpiration {
     private boolean foundForeign;
 
     public BackupExpiration(BackupContext context, BackupRepository repository, JobControl control) {
-
         this.context = context;
         this.repository = repository;
         this.control = control;

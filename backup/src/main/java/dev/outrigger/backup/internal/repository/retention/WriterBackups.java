@@ -172,7 +172,6 @@ public final class WriterBackups {
                         .flatMap(Optional::stream)
                         .findFirst();
         if (malformed.isPresent()) {
-
             throw malformed.get();
         }
         return found;
