@@ -23,12 +23,15 @@ public final class LockCodec {
 
     public static final int MAX_BYTES = 32 * 1024 * 1024;
 
+    /** Versions 1 and 2 have no number. */
+    private static final int FORMAT_VERSION = 3;
+
     /** The sequence number assumed for a lock of an earlier version, which has none. */
     private static final long FIRST_SEQUENCE = 1;
 
     private static final String TABLES = "tables";
 
-    /** What 0.3.0 to 0.7.0 have written in place of {@code tables} for an encrypted or incremental backup. */
+    /** What version 2, for an encrypted or incremental backup, has in place of {@code tables}. */
     private static final String TABLES_V2 = "tables_v2";
 
     private final ManifestSigner signer;
@@ -67,7 +70,8 @@ public final class LockCodec {
 
     private static byte[] document(BackupLockRecord lock) {
         return JsonWriter.object(json -> {
-            json.field("token", lock.token())
+            json.field("format_version", FORMAT_VERSION)
+                    .field("token", lock.token())
                     .field("node_id", lock.nodeId())
                     .field("boot_id", lock.bootId())
                     .field("job_id", lock.jobId())
@@ -83,12 +87,16 @@ public final class LockCodec {
     /**
      * Decodes a lock.
      *
-     * @throws BadManifestException if the document is malformed, or its signature is wrong
+     * @throws BadManifestException if the document is malformed or of a later version, or its signature is wrong
      */
     public BackupLockRecord decode(byte[] document, BackupNames names) throws BadManifestException {
         try {
             JsonObject json = JsonReader.object(document, MAX_BYTES);
             signer.verify(document, json.has("signature"), "the lock " + names.lock());
+            if (json.optionalLong("format_version").orElse(1) > FORMAT_VERSION) {
+                throw new BadManifestException(
+                        BadManifestException.Kind.NEWER_FORMAT, "The lock " + names.lock() + " has a later format.");
+            }
             List<LockedTable> tables = new ArrayList<>();
             for (JsonObject table : TableEntryCodec.objects(json, json.has(TABLES_V2) ? TABLES_V2 : TABLES)) {
                 tables.add(new LockedTable(

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Encodes a task as one JSON object, and decodes it. Task stores use this format.
  *
  * <pre>
- *   {"format_version":1,"id":"…","version":3,"type":"backup","payload":"…","priority":0,"max_attempts":5,"not_before":null,
+ *   {"format_version":2,"id":"…","version":3,"type":"backup","payload":"…","priority":0,"max_attempts":5,"not_before":null,
  *    "state":"running","attempts":1,"waits":0,"due":"…","fence":1,"cancel_requested":false,
  *    "progress":{"phase":"…","done_bytes":0,"total_bytes":null,"done_shards":0,"total_shards":null,
  *    "remaining_seconds":null},"saved":null,
@@ -34,7 +34,7 @@ public final class TaskCodec {
     /** Enough for the largest payload, saved text and result if every character is escaped. */
     private static final int MAX_BYTES = 16 * 1024 * 1024;
 
-    private static final int FORMAT_VERSION = 1;
+    private static final int FORMAT_VERSION = 2;
     private static final Set<String> RAW_FIELDS = Set.of("result");
 
     private TaskCodec() {}
@@ -87,15 +87,24 @@ public final class TaskCodec {
     public static Job decode(byte[] utf8) {
         try {
             JsonObject json = JsonReader.object(utf8, MAX_BYTES, RAW_FIELDS);
-            if (json.longValue("format_version") != FORMAT_VERSION) {
-                throw new IllegalArgumentException("task record: this version reads only format " + FORMAT_VERSION);
+            long version = json.longValue("format_version");
+            if (version < 1 || version > FORMAT_VERSION) {
+                throw new IllegalArgumentException(
+                        "task record: this version reads only the formats 1 to " + FORMAT_VERSION);
             }
-            return taskBuilder(json).build();
+            TaskBuilder task = taskBuilder(json);
+            task.storeFault = version == 1 ? faultOfVersion1(task) : StoreFault.of(json.string("store_fault"));
+            return task.build();
         } catch (JsonFormatException e) {
             throw new IllegalArgumentException("task record: " + e.getMessage(), e);
         } catch (ArithmeticException | DateTimeException e) {
             throw new IllegalArgumentException("task record: a number or a time is out of range", e);
         }
+    }
+
+    /** Version 1 has a {@code lease}, which is ignored, and does not tell what its job has waited for. Most often that is the store. */
+    private static StoreFault faultOfVersion1(TaskBuilder task) {
+        return task.waits > 0 ? StoreFault.UNAVAILABLE : StoreFault.NONE;
     }
 
     private static TaskBuilder taskBuilder(JsonObject json) {
@@ -117,10 +126,6 @@ public final class TaskCodec {
         task.progress = progress(json.object("progress"));
         task.saved = json.optionalString("saved");
         task.lastError = json.optionalString("last_error");
-        // Records of 0.7.0 and earlier do not tell what their job has waited for. Most often that is the store.
-        task.storeFault = json.optionalString("store_fault")
-                .map(StoreFault::of)
-                .orElse(task.waits > 0 ? StoreFault.UNAVAILABLE : StoreFault.NONE);
         task.updatedAt = time(json, "updated_at");
         task.finishedAt = optionalTime(json, "finished_at");
         task.result = new TaskResult(json.optionalString("result").filter(text -> !text.equals("null")));

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LockCodecTest {
 
@@ -41,6 +42,14 @@ class LockCodecTest {
                 .isEqualTo(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"tables", "tables_v2"})
+    void aLockWithoutAVersionNumberIsRead(String tables) throws Exception {
+        String old = SampleDocuments.LOCK.replace("\"format_version\":3,", "").replace("\"tables\":", "\"" + tables + "\":");
+        assertThat(old).doesNotContain("format_version").contains(tables);
+        assertThat(CODEC.decode(old.getBytes(UTF_8), SampleDocuments.NAMES)).isEqualTo(SampleDocuments.lock());
+    }
+
     @Test
     void aLockNamesEveryFileThatMayExist() {
         assertThat(SampleDocuments.lock().tables().stream().flatMap(LockCodecTest::files))
@@ -66,6 +75,7 @@ class LockCodecTest {
         return Stream.concat(
                 SampleDocuments.malformedTables(),
                 Stream.of(
+                        new Malformed("\"format_version\":3", "\"format_version\":4", "has a later format"),
                         new Malformed("\"token\":\"t0\",", "", "token: missing"),
                         new Malformed("\"tables\":[", "\"tabels\":[", "tables: missing"),
                         new Malformed("\"written\":[", "\"wirtten\":[", "written: missing"),

@@ -19,7 +19,7 @@ class TaskCodecTest {
 
     private static final Instant TIME = Instant.parse("2026-11-21T12:00:00.500Z");
     private static final String RECORD = """
-            {"format_version":1,"id":"a-1","version":2,"type":"backup","payload":"{\\"a\\":\\"ä\\"}","priority":-3,"max_attempts":5,\
+            {"format_version":2,"id":"a-1","version":2,"type":"backup","payload":"{\\"a\\":\\"ä\\"}","priority":-3,"max_attempts":5,\
             "not_before":null,"state":"running","attempts":1,"waits":0,"due":"2026-11-21T12:00:00.500Z","fence":1,\
             "cancel_requested":false,\
             "progress":{"phase":null,"done_bytes":0,"total_bytes":null,"done_shards":0,"total_shards":null,"remaining_seconds":null},\
@@ -55,8 +55,8 @@ class TaskCodecTest {
     }
 
     @Test
-    void aRecordWithALeaseAndWithoutAStoreFaultIsRead() {
-        String released = RECORD.replace(
+    void version1WithALeaseAndWithoutAStoreFaultIsRead() {
+        String released = RECORD.replace("\"format_version\":2", "\"format_version\":1").replace(
                 "\"store_fault\":\"none\"", "\"lease\":{\"owner\":\"me\",\"until\":\"2026-11-21T12:00:30.500Z\"}");
 
         assertThat(TaskCodec.decode(released.getBytes(UTF_8)))
@@ -81,7 +81,9 @@ class TaskCodecTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "\"format_version\":1|\"format_version\":2",
+                "\"format_version\":2|\"format_version\":3",
+                "\"format_version\":2|\"format_version\":0",
+                "\"store_fault\":|\"fault\":",
                 "\"id\":\"a-1\"|\"id\":\"../a\"",
                 "\"state\":\"running\"|\"state\":\"failed\"",
                 "\"state\":\"running\"|\"state\":\"odd\"",
