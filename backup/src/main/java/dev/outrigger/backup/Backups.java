@@ -265,7 +265,10 @@ public final class Backups implements Extension, AutoCloseable {
             search.startIfDue();
             updateWait();
         }
-        return stateCheck.check();
+        HealthResult result = stateCheck.check();
+        return awaitsMigration.get() && result.equals(HealthResult.healthy())
+                ? jobStores.migration().postponed()
+                : result;
     }
 
     Collection<Job> jobs() {

@@ -2,7 +2,9 @@ package dev.outrigger.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.internal.store.MemoryStore;
 import dev.outrigger.testing.ReleasedSample;
+import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -18,16 +20,29 @@ final class JobRecordSampleWriter {
     }
 
     private static void failAndWait(ReplaceableNode host) throws Exception {
-        host.node.store().setHook(StoreHooks.refusing("403 AccessDenied"));
-        host.node.await(request(host, "refused"), "failed");
-
-        host.node.store().setHook(StoreHooks.failingAlways());
+        failABackup(host);
+        StateSampleWriter.failTheSecondTable(host);
         String waiting = request(host, "tuesday");
         host.eventually(() -> {
             host.node.advance(Duration.ofMinutes(1));
             assertThat(host.node.job(waiting).optionalString("store_fault")).isPresent();
         });
         host.close();
+    }
+
+    /** Lets the store refuse the lock file of the backup {@code refused}. */
+    static void failABackup(ReplaceableNode host) {
+        host.node.store().setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(MemoryStore.Operation operation, String name) throws IOException {
+                if (operation == MemoryStore.Operation.PUT_IF_ABSENT && name.startsWith("refused")) {
+                    throw MemoryStore.refusal("403 AccessDenied");
+                }
+            }
+        });
+        host.node.clock.advance(Duration.ofSeconds(1));
+        host.node.await(request(host, "refused"), "failed");
+        host.node.store().setHook(StoreHooks.NONE);
     }
 
     private static String request(ReplaceableNode host, String id) {

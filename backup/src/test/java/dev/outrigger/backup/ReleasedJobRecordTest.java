@@ -32,7 +32,7 @@ class ReleasedJobRecordTest {
         JobRecordSampleWriter.SAMPLE.copy(origin, directory);
         try (ReplaceableNode host = new ReplaceableNode(directory)) {
             SampleMemory.of(host.node).load(directory);
-            host.node.store().setHook(StoreHooks.failingAlways());
+            StateSampleWriter.failTheSecondTable(host);
             host.start();
 
             List<JsonObject> newestFirst = host.node.jobs("backup");

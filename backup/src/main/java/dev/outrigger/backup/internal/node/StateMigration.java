@@ -17,6 +17,7 @@ import dev.outrigger.backup.internal.operation.replacement.LineageMigration;
 import dev.outrigger.backup.internal.operation.replacement.LineageTracker;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.internal.store.Location;
+import dev.outrigger.health.HealthResult;
 import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.json.JsonReader;
 import java.io.IOException;
@@ -107,6 +108,14 @@ public final class StateMigration {
             }
             return false;
         }
+    }
+
+    /** Returns what the check of the state directory reports while that is writable, and {@link #finish} fails all the same. */
+    public HealthResult postponed() {
+        return HealthResult.unhealthy("No job runs, since the state that an earlier release has left in " + directory
+                        + " cannot be converted.")
+                .withAction("Look up the cause in the log. Check that the node may replace the files in that directory,"
+                        + " and that its PlanStore answers.");
     }
 
     /** Removes old files once their successor is stored. Beside it they mean nothing, so one that cannot be removed does no harm. */

@@ -52,6 +52,7 @@ public final class LatestBackupCheck {
                 .filter(row -> rows.contains(row.getKey()))
                 .map(Map.Entry::getValue)
                 .filter(EndedRun::isFailure)
+                .distinct() // A failure is in two rows if its location has got a schedule since.
                 .sorted(EndedRun.byTime(clock.instant()).reversed())
                 .toList();
     }

@@ -61,10 +61,12 @@ public record RunClaim(Instant planned, String member, String task, boolean left
         }
     }
 
+    /** Without {@code shares_success}, a member of 0.7.0 would store the claim as a success in the shared deadlines, and so hide an overdue job. */
     byte[] encode() {
         return JsonWriter.object(json -> json.field("last_begun_at", planned)
                 .field("member", member)
                 .field("task", task)
-                .field("left_out", leftOut));
+                .field("left_out", leftOut)
+                .field("shares_success", true));
     }
 }

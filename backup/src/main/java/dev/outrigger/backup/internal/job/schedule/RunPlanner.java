@@ -48,16 +48,16 @@ final class RunPlanner {
     synchronized void start() {
         Set<ScheduledJob> seen = new HashSet<>();
         for (Job task : waiting().toList()) {
-            Optional<PlannedRun> run = PlannedRun.of(task);
-            if (run.isPresent() && !run.get().job().kind().isRecurring()) {
+            PlannedRun run = BackupScheduler.JOB.inputOf(task);
+            if (!run.job().kind().isRecurring()) {
                 continue;
             }
-            Optional<JobTimetable> timing = run.flatMap(known -> timing(known.job()));
+            Optional<JobTimetable> timing = timing(run.job());
             // A job has two tasks if the process has died while it replaced one.
-            if (timing.isEmpty() || !seen.add(run.get().job())) {
+            if (timing.isEmpty() || !seen.add(run.job())) {
                 cancel(task);
             } else {
-                update(task, run.get(), timing.get());
+                update(task, run, timing.get());
             }
         }
         timings().forEach((job, timing) -> planIfMissing(job, timing, false));

@@ -49,8 +49,9 @@ public final class ScheduleMigration {
 
     /** Returns the payload of any job in today's layout. Up to 0.3.0, that of a {@link PlannedRun} was only the text of its job. */
     public String payload(Job stored) {
-        return ScheduledJob.decode(stored.payload())
-                .filter(any -> stored.type().equals(BackupScheduler.JOB.name()))
+        return Optional.of(stored.payload())
+                .filter(_ -> stored.type().equals(BackupScheduler.JOB.name()))
+                .flatMap(ScheduledJob::decode)
                 .map(job -> run(job, stored.createdAt(), stored.request().due().orElse(stored.createdAt())))
                 .map(PlannedRun::encode)
                 .orElse(stored.payload());

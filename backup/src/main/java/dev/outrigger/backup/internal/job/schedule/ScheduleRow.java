@@ -42,6 +42,12 @@ public record ScheduleRow(List<EndedRun> runs, Optional<Deadline> deadline) {
         return runs.reversed().stream().findFirst();
     }
 
+    /** Tells whether a run is surely later than all of this row. Its time alone does not show that, since the clock may have been set back. */
+    boolean precedes(EndedRun run) {
+        return last().map(last -> run.at().isAfter(last.at()) && run.job().compareTo(last.job()) >= 0)
+                .orElse(true);
+    }
+
     /** Returns the runs that have failed since the last success, the oldest first. A run that was canceled is not among them. */
     public List<EndedRun> failures() {
         return runs.stream()

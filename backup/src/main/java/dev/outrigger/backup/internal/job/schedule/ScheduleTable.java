@@ -27,9 +27,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -90,7 +90,10 @@ public final class ScheduleTable implements TaskDigest {
         this.jobs = jobs;
     }
 
-    /** Reads the stored rows. A row that is missing, because its policy is new or the node was upgraded, is filled from the history of jobs. */
+    /**
+     * Reads the stored rows, and adds what only the history of jobs has. That is all of a row whose policy is new, or whose node was upgraded. It
+     * is also the end of a job at which the table could not be written.
+     */
     @Override
     public void loaded(Collection<Job> newestFirst) {
         Map<String, ScheduleRow> found = RowDocument.ROWS.read(file);
@@ -103,20 +106,23 @@ public final class ScheduleTable implements TaskDigest {
         if (rows.keySet().retainAll(keys)) {
             rows.remove(UNSCHEDULED); // It gets the backups of a location that has lost its schedule.
         }
-        keys.removeIf(key -> found.containsKey(key) && rows.containsKey(key));
+        Map<String, ScheduleRow> known = Map.copyOf(rows);
         for (Job job : inOrderOfEnds(newestFirst)) {
-            record(job, migration::lastEnd, keys::contains);
+            record(job, migration::lastEnd, (key, run) -> known.getOrDefault(key, ScheduleRow.EMPTY).precedes(run));
         }
     }
 
-    /** A job cannot have ended before an older one was created. If it seems so, the clock was set back, and the order of the jobs counts. */
+    /** If a job seems to be created before an older one, the clock was set back. It then counts as ending after all older jobs. */
     private static List<Job> inOrderOfEnds(Collection<Job> newestFirst) {
         List<Job> ordered = new ArrayList<>(newestFirst).reversed();
         Map<Job, Instant> ends = new HashMap<>();
         Instant created = Instant.MIN;
+        Instant ended = Instant.MIN;
         for (Job job : ordered) {
             created = Collections.max(List.of(created, job.createdAt()));
-            ends.put(job, Collections.max(List.of(created, job.finishedAt().orElse(created))));
+            Instant end = job.finishedAt().orElse(created);
+            ended = Collections.max(List.of(ended, created, end));
+            ends.put(job, job.createdAt().isBefore(created) || end.isBefore(created) ? ended : end);
         }
         return ordered.stream()
                 .sorted(Comparator.comparing(job -> ends.getOrDefault(job, Instant.MIN)))
@@ -125,7 +131,7 @@ public final class ScheduleTable implements TaskDigest {
 
     @Override
     public void ending(Job job) {
-        if (record(job, EndedRun::of, any -> true)) {
+        if (record(job, EndedRun::of, (_, _) -> true)) {
             save();
         }
     }
@@ -139,11 +145,11 @@ public final class ScheduleTable implements TaskDigest {
     }
 
     /** Adds the end of a job to its rows, and tells whether it has any. */
-    private synchronized boolean record(Job job, Function<Job, Optional<EndedRun>> reader, Predicate<String> isWanted) {
+    private synchronized boolean record(Job job, Function<Job, Optional<EndedRun>> reader, BiPredicate<String, EndedRun> isWanted) {
         try {
             Optional<EndedRun> run = reader.apply(job);
             List<String> keys = run.map(ended -> keysOf(job, ended)).orElse(List.of());
-            keys.stream().filter(isWanted).forEach(key -> rows.put(key, add(row(key), job, run.orElseThrow())));
+            keys.stream().filter(key -> isWanted.test(key, run.orElseThrow())).forEach(key -> rows.put(key, add(row(key), job, run.orElseThrow())));
             return !keys.isEmpty();
         } catch (RuntimeException e) { // The job must end all the same.
             LOG.warn("The result of {} cannot be read", job, e);
