@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 /** Writes the sample for {@link ReleasedJobRecordTest}. Runs as a test only if it is named, as {@code add-release.sh} does. */
 final class JobRecordSampleWriter {
 
-    static final ReleasedSample SAMPLE = new ReleasedSample(
-            "job-records", root -> StateSampleWriter.save(root, JobRecordSampleWriter::failAndWait));
+    static final ReleasedSample SAMPLE =
+            new ReleasedSample("job-records", root -> StateSampleWriter.save(root, JobRecordSampleWriter::failAndWait));
 
     @Test
     void jobsWithFaultsOfTheStore() throws Exception {

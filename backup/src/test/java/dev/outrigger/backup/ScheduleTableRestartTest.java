@@ -72,7 +72,8 @@ class ScheduleTableRestartTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "{", "[]", "{\"version\":1,\"rows\":{\"complete\":{\"runs\":[{}]}}}", "{\"version\":2}"})
+    @ValueSource(
+            strings = {"", "{", "[]", "{\"version\":1,\"rows\":{\"complete\":{\"runs\":[{}]}}}", "{\"version\":2}"})
     void anUnreadableTableIsFilledAgain(String content) throws Exception {
         JobRecordSampleWriter.failABackup(host);
         host.close();

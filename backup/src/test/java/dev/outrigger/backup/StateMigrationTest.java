@@ -172,12 +172,19 @@ class StateMigrationTest {
         assertThat(files()).hasSize(4);
         assertThat(host.node.post("/backup?wait=0", TestNode.backupRequest("early")))
                 .startsWith("503 ");
-        assertThat(host.node.sidecar.checks.get("backup-state").check().message().orElse(""))
+        assertThat(host.node
+                        .sidecar
+                        .checks
+                        .get("backup-state")
+                        .check()
+                        .message()
+                        .orElse(""))
                 .startsWith("No job runs, since the state that an earlier release has left");
 
         TestFiles.remove(obstacle);
         host.eventually(() -> assertThat(files()).hasSize(1));
-        assertThat(host.node.sidecar.checks.get("backup-state").check().message()).isEmpty();
+        assertThat(host.node.sidecar.checks.get("backup-state").check().message())
+                .isEmpty();
         assertRemembersAll();
     }
 

@@ -108,7 +108,10 @@ public final class ScheduleTable implements TaskDigest {
         }
         Map<String, ScheduleRow> known = Map.copyOf(rows);
         for (Job job : inOrderOfEnds(newestFirst)) {
-            record(job, migration::lastEnd, (key, run) -> known.getOrDefault(key, ScheduleRow.EMPTY).precedes(run));
+            record(
+                    job,
+                    migration::lastEnd,
+                    (key, run) -> known.getOrDefault(key, ScheduleRow.EMPTY).precedes(run));
         }
     }
 
@@ -145,11 +148,14 @@ public final class ScheduleTable implements TaskDigest {
     }
 
     /** Adds the end of a job to its rows, and tells whether it has any. */
-    private synchronized boolean record(Job job, Function<Job, Optional<EndedRun>> reader, BiPredicate<String, EndedRun> isWanted) {
+    private synchronized boolean record(
+            Job job, Function<Job, Optional<EndedRun>> reader, BiPredicate<String, EndedRun> isWanted) {
         try {
             Optional<EndedRun> run = reader.apply(job);
             List<String> keys = run.map(ended -> keysOf(job, ended)).orElse(List.of());
-            keys.stream().filter(key -> isWanted.test(key, run.orElseThrow())).forEach(key -> rows.put(key, add(row(key), job, run.orElseThrow())));
+            keys.stream()
+                    .filter(key -> isWanted.test(key, run.orElseThrow()))
+                    .forEach(key -> rows.put(key, add(row(key), job, run.orElseThrow())));
             return !keys.isEmpty();
         } catch (RuntimeException e) { // The job must end all the same.
             LOG.warn("The result of {} cannot be read", job, e);

@@ -45,7 +45,8 @@ class LockCodecTest {
     @ParameterizedTest
     @ValueSource(strings = {"tables", "tables_v2"})
     void aLockWithoutAVersionNumberIsRead(String tables) throws Exception {
-        String old = SampleDocuments.LOCK.replace("\"format_version\":3,", "").replace("\"tables\":", "\"" + tables + "\":");
+        String old =
+                SampleDocuments.LOCK.replace("\"format_version\":3,", "").replace("\"tables\":", "\"" + tables + "\":");
         assertThat(old).doesNotContain("format_version").contains(tables);
         assertThat(CODEC.decode(old.getBytes(UTF_8), SampleDocuments.NAMES)).isEqualTo(SampleDocuments.lock());
     }

@@ -46,10 +46,11 @@ final class SampleDocuments {
             + "\"error\":\"why\",\"shard_count\":0,\"metadata\":null,\"shards\":[]},"
             + "{\"name\":\"users/2\",\"backup_location\":\"file:///b\"," + TABLE + "}]}";
 
-    static final String LOCK = "{\"format_version\":3,\"token\":\"t0\",\"node_id\":\"n1\",\"boot_id\":\"boot\",\"job_id\":\"j1\","
-            + "\"created_at\":\"2026-11-01T02:03:04.567Z\",\"sequence\":3,"
-            + "\"tables\":[{\"name\":\"users/2\",\"shards\":[0,7]},{\"name\":\"lost\",\"shards\":[1]}],"
-            + "\"written\":[{\"name\":\"users/2\",\"backup_location\":\"\"," + TABLE + "}]}";
+    static final String LOCK =
+            "{\"format_version\":3,\"token\":\"t0\",\"node_id\":\"n1\",\"boot_id\":\"boot\",\"job_id\":\"j1\","
+                    + "\"created_at\":\"2026-11-01T02:03:04.567Z\",\"sequence\":3,"
+                    + "\"tables\":[{\"name\":\"users/2\",\"shards\":[0,7]},{\"name\":\"lost\",\"shards\":[1]}],"
+                    + "\"written\":[{\"name\":\"users/2\",\"backup_location\":\"\"," + TABLE + "}]}";
 
     private SampleDocuments() {}
 

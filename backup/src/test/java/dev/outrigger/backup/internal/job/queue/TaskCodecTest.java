@@ -56,8 +56,10 @@ class TaskCodecTest {
 
     @Test
     void version1WithALeaseAndWithoutAStoreFaultIsRead() {
-        String released = RECORD.replace("\"format_version\":2", "\"format_version\":1").replace(
-                "\"store_fault\":\"none\"", "\"lease\":{\"owner\":\"me\",\"until\":\"2026-11-21T12:00:30.500Z\"}");
+        String released = RECORD.replace("\"format_version\":2", "\"format_version\":1")
+                .replace(
+                        "\"store_fault\":\"none\"",
+                        "\"lease\":{\"owner\":\"me\",\"until\":\"2026-11-21T12:00:30.500Z\"}");
 
         assertThat(TaskCodec.decode(released.getBytes(UTF_8)))
                 .usingRecursiveComparison()
