@@ -6,7 +6,6 @@ import dev.outrigger.backup.internal.format.manifest.BackupContents;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupSummary.Detail;
-import dev.outrigger.backup.internal.repository.ObjectVersionMap.Key;
 import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
@@ -57,10 +56,10 @@ public final class BackupCache {
     private final Duration patience;
     private final long maxBytes;
     private final ObjectVersionMap versions = new ObjectVersionMap();
-    private final Map<Key, CountDownLatch> beingRead = new ConcurrentHashMap<>();
+    private final Map<ObjectVersionMap.Key, CountDownLatch> beingRead = new ConcurrentHashMap<>();
 
     // Guarded by this.
-    private final Map<Key, Kept> summaries = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<ObjectVersionMap.Key, Kept> summaries = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<List<TableName>, WeakReference<List<TableName>>> lists = new WeakHashMap<>();
     private final Map<TableName, TableName> recentNames = new HashMap<>();
     private final TableMemory tables = new TableMemory();
@@ -97,25 +96,25 @@ public final class BackupCache {
         this.maxBytes = maxBytes;
     }
 
-    Optional<Instant> timestamp(Key version) {
+    Optional<Instant> timestamp(ObjectVersionMap.Key version) {
         long number = versions.get(version).orElse(number(Mark.UNKNOWN));
         return isMark(number) ? Optional.empty() : Optional.of(Instant.EPOCH.plusNanos(number));
     }
 
-    void putTimestamp(Key version, Instant timestamp) {
+    void putTimestamp(ObjectVersionMap.Key version, Instant timestamp) {
         // A timestamp that is wrong by centuries does not fit, so a list reads its manifest each time.
         if (!timestamp.isBefore(EARLIEST) && !timestamp.isAfter(LATEST)) {
             versions.put(version, timestamp.getEpochSecond() * NANOS_PER_SECOND + timestamp.getNano());
         }
     }
 
-    Mark mark(Key version) {
+    Mark mark(ObjectVersionMap.Key version) {
         long number = versions.get(version).orElse(number(Mark.UNKNOWN));
         return isMark(number) ? MARKS.get((int) (number - Long.MIN_VALUE)) : Mark.UNKNOWN;
     }
 
     /** Replaces all that is known of a version. */
-    synchronized void putMark(Key version, Mark mark) {
+    synchronized void putMark(ObjectVersionMap.Key version, Mark mark) {
         versions.put(version, number(mark));
         Optional.ofNullable(summaries.remove(version)).ifPresent(this::release);
     }
@@ -128,14 +127,14 @@ public final class BackupCache {
         return number < Long.MIN_VALUE + MARKS.size();
     }
 
-    synchronized Optional<BackupSummary> summary(Key version, Detail detail) {
+    synchronized Optional<BackupSummary> summary(ObjectVersionMap.Key version, Detail detail) {
         return Optional.ofNullable(summaries.get(version))
                 .map(Kept::summary)
                 .filter(summary -> summary.detail().includes(detail));
     }
 
     /** Keeps a summary, unless the cache has one with more detail. */
-    synchronized void put(Location location, Key version, BackupSummary summary) {
+    synchronized void put(Location location, ObjectVersionMap.Key version, BackupSummary summary) {
         Kept earlier = summaries.get(version);
         if (earlier != null && !summary.detail().includes(earlier.summary().detail())) {
             return;
@@ -193,7 +192,7 @@ public final class BackupCache {
      *
      * @return what the caller must run after its read
      */
-    Runnable awaitTurn(Key version) throws IOException {
+    Runnable awaitTurn(ObjectVersionMap.Key version) throws IOException {
         CountDownLatch own = new CountDownLatch(1);
         CountDownLatch other = beingRead.putIfAbsent(version, own);
         try {
