@@ -1,13 +1,14 @@
 package dev.outrigger.agent;
 
-import dev.outrigger.settings.Settings;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Paths;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,22 +20,26 @@ import java.util.jar.Manifest;
 /**
  * Tells a server from the command-line tools that inherit its options, by the setting {@code main-class}. Runs on Java 8.
  *
- * <p>It looks this setting up without {@link AgentSettings}, since a tool must work whatever is wrong with the other settings, and also if it
- * has an older JVM. A file that the library cannot read counts as empty here.
+ * <p>A tool must work in silence whatever is wrong with the other settings, and also if it has an older JVM. So this class does not ask the
+ * library, which judges each line and needs Java 17. It looks its two names up with {@link Properties}, which parses the library's lines too.
+ * A file that cannot be read counts as empty here.
  */
 final class MainClassFilter {
 
     static final String EXPECTED = "names of classes, separated by commas, or any";
 
+    /** The library's limit for a file of settings. */
+    private static final int MAX_FILE_BYTES = 1 << 20;
+
     private final Arguments arguments;
     private final Map<String, String> environment;
-    private final Map<String, String> file = new HashMap<>();
+    private final Map<String, String> file = new LinkedHashMap<>();
 
     MainClassFilter(Arguments arguments, Map<String, String> environment) {
         this.arguments = arguments;
         this.environment = environment;
         if (!isSetByUser()) {
-            find("config").ifPresent(this::readFile);
+            find("config").map(File::new).ifPresent(this::readFile);
         }
     }
 
@@ -114,20 +119,24 @@ final class MainClassFilter {
 
     private Optional<String> find(String name) {
         String variable = "OUTRIGGER_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
-        return Optional.ofNullable(arguments.value(name).orElse(environment.getOrDefault(variable, file.get(name))))
-                .map(Arguments::unquoted);
+        String value = arguments.value(name).orElse(environment.get(variable));
+        if (value != null) {
+            return Optional.of(Arguments.unquoted(value));
+        }
+        return Arguments.find(name, file).map(text -> Arguments.unquoted(text.replaceFirst("\\s+#.*", "")));
     }
 
-    private void readFile(String path) {
+    /** Leaves a pipe alone, since the start could not read it again. */
+    private void readFile(File path) {
         try {
-            List<String> names = new ArrayList<>(AgentSettings.NAMES);
-            names.add("*"); // A mistyped name must not hide the others.
-            Settings settings = Settings.fromFile(Paths.get(path), names);
-            for (String name : Arrays.asList("preset", "main-class")) {
-                settings.read(name, "a name", value -> value).ifPresent(value -> file.put(name, value));
+            if (path.isFile() && path.length() <= MAX_FILE_BYTES) {
+                String text = new String(Files.readAllBytes(path.toPath()), UTF_8)
+                        .replaceAll("[\\uFEFF\\uFFFD\\x00]", "") // A mark or a wrong encoding must not hide a name.
+                        .replaceAll("\\\\u(?!\\p{XDigit}{4})", "/u"); // The only text that the parser refuses.
+                file.putAll(Presets.parse(text));
             }
-        } catch (IllegalArgumentException | UnsupportedClassVersionError e) {
-            // The start reports the file or the old JVM, unless another source tells that this is a tool.
+        } catch (IOException | InvalidPathException e) {
+            // The start reports the file, unless another source tells that this is a tool.
         }
     }
 }

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -39,14 +40,24 @@ final class Presets {
         return text(name).map(Presets::parse);
     }
 
-    private static Map<String, String> parse(String text) {
-        Properties properties = new Properties();
+    /** Reads the text of a properties file. */
+    static Map<String, String> parse(String text) {
+        Map<String, String> values = new LinkedHashMap<>();
+        // Properties has no order, but of two spellings of a name, the later line counts.
+        @SuppressWarnings("serial")
+        Properties parser = new Properties() {
+            @Override
+            public synchronized Object put(Object name, Object value) {
+                values.remove(name.toString());
+                values.put(name.toString(), value.toString());
+                return value;
+            }
+        };
         try {
-            properties.load(new StringReader(text));
+            parser.load(new StringReader(text));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return properties.stringPropertyNames().stream()
-                .collect(Collectors.toMap(name -> name, properties::getProperty));
+        return values;
     }
 }
