@@ -62,8 +62,8 @@ public interface Registrar {
      * @param name one short word before the line
      * @param line called for each request on the event loop; must not block. While it returns an empty text, the line
      *     is left out
-     * @throws IllegalArgumentException if the library has a line with this name: {@code sidecar}, and with backups
-     *     {@code backup}, {@code jobs}, {@code note} and {@code restore}
+     * @throws IllegalArgumentException here, or at the latest at the start, if the library has a line with this name:
+     *     {@code sidecar}, and with backups {@code backup}, {@code jobs}, {@code note} and {@code restore}
      */
     Registrar statusLine(String name, Supplier<String> line);
 

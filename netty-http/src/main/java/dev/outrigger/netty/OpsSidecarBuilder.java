@@ -183,10 +183,7 @@ public final class OpsSidecarBuilder implements Registrar {
      * <p>{@link #auth} applies to the listener, and {@link #tls} does not. {@link Listener} says when it inherits
      * {@link #allow}, and when it must require a certificate. {@link #start()} throws
      * an {@link IllegalArgumentException} if all listeners together {@linkplain Listener#maxConnections(int) reserve}
-     * more than 128 connections.
-     *
-     * @throws IllegalArgumentException if the listener has TLS, and the host has added a check named
-     *     {@code tls-certificate}
+     * more than 128 connections, or if the listener has TLS and the host has a check named {@code tls-certificate}.
      */
     public OpsSidecarBuilder listener(Listener listener) {
         config.listeners.add(requireNonNull(listener, "listener"));
@@ -292,9 +289,7 @@ public final class OpsSidecarBuilder implements Registrar {
      * <p>Default: plain HTTP.
      *
      * <p>{@link #start()} reads the files, and throws a {@link dev.outrigger.file.UnusableFileException} if one cannot
-     * be used.
-     *
-     * @throws IllegalArgumentException if the host has added a check named {@code tls-certificate}
+     * be used. It throws an {@link IllegalArgumentException} if the host has a check named {@code tls-certificate}.
      */
     public OpsSidecarBuilder tls(Tls tls) {
         config.access.tls = Optional.of(tls);
@@ -932,10 +927,11 @@ public final class OpsSidecarBuilder implements Registrar {
      * @throws IllegalArgumentException if a prefix is malformed, or settings contradict each other: two routes
      *     conflict; no route has an {@linkplain #anonymous anonymous} path; other machines could call routes that write
      *     without authentication; an enabled route needs a cluster; the listeners reserve more than 128 connections; a
-     *     gate belongs to another sidecar; or client certificates are required but not trusted, or trusted but not used
+     *     gate belongs to another sidecar; the host uses a name of the library; or client certificates are required but
+     *     not trusted, or trusted but not used
      * @throws dev.outrigger.file.UnusableFileException if a certificate, a key or a key store cannot be used
      * @throws SidecarStartException if an address cannot be bound, the host's event loops cannot be used, or a library
-     *     is missing or too old
+     *     is missing or does not link
      */
     public OpsSidecar start() {
         return RequiredLibraries.check(() -> SidecarAssembly.start(config));

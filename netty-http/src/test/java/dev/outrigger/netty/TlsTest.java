@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.file.WatchedResource;
+import dev.outrigger.health.CheckOptions;
+import dev.outrigger.health.HealthResult;
 import dev.outrigger.http.Access;
 import dev.outrigger.http.Authenticator;
 import dev.outrigger.http.Method;
@@ -192,6 +194,18 @@ final class TlsTest {
                 RawClient client = connect(server, CERTIFICATES.clientWithCertificate("reader"), protocol)) {
             assertThat(client.send("GET /who" + LAST).readToEnd()).endsWith("\r\n\r\nreader");
         }
+    }
+
+    @Test
+    void aHostThatUsesTheNameOfTheCertificateCheckDoesNotStart() {
+        OpsSidecarBuilder builder = OpsSidecar.builder("n1")
+                .listen("127.0.0.1", 0)
+                .check("tls-certificate", CheckOptions.readiness(), HealthResult::healthy)
+                .tls(Tls.pem(chain, key));
+
+        assertThatThrownBy(builder::start)
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("'tls-certificate'", "Give yours another name.");
     }
 
     @Test

@@ -3,7 +3,7 @@ package dev.outrigger.internal.text;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** Puts messages together whose parts come from different places, such as from the host or from an older member. */
+/** Puts messages together whose parts come from different places, such as from the host or from another member. */
 public final class Sentences {
 
     private Sentences() {}
