@@ -11,7 +11,7 @@
         <relativePath>../../pom.xml</relativePath>
     </parent>
 
-    <!-- A program on the public API of the library. Its jar contains all that it needs. -->
+    <!-- A program on the library. Its jar contains all that it needs. -->
     <artifactId>outrigger-agent</artifactId>
 
     <name>Outrigger Agent</name>
