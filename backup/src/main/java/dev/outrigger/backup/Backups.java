@@ -191,13 +191,10 @@ public final class Backups implements Extension, AutoCloseable {
         this.latest = new LatestBackupCheck(schedules, policies, settings.clock);
 
         Topology.Factory chosen = settings.topology();
-        int hostWorkers = settings.hostTasks.values().stream()
-                .mapToInt(task -> task.options().concurrency())
-                .sum();
         this.queue = TaskQueue.builder(jobStores.tasks())
                 .digest(schedules)
                 .saveOnRetry(BackupScheduler::savedOnRetry)
-                .workers(WORKERS + hostWorkers + chosen.workers())
+                .workers(WORKERS + hostWorkers(settings) + chosen.workers())
                 .declare(jobTypes())
                 .clocks(settings.clock, settings.nanoTime)
                 .build();
@@ -230,6 +227,12 @@ public final class Backups implements Extension, AutoCloseable {
         this.waitGate = restoreWait.gate();
         services.replacement().watch(this::replacementChanged);
         closedTables.start();
+    }
+
+    private static int hostWorkers(BackupsBuilder settings) {
+        return settings.hostTasks.values().stream()
+                .mapToInt(task -> task.options().concurrency())
+                .sum();
     }
 
     private LocationCheck newLocationCheck(BackupsBuilder settings) {

@@ -39,6 +39,7 @@ public record EndedRun(
         int waits,
         boolean isOutage) {
 
+    /** How the run has ended. */
     public enum Kind {
         COMPLETE("is complete"),
         /** The job has failed. If it was a backup, none was made. */
