@@ -126,7 +126,7 @@ class OperatorPolicyTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        at=0 0 2 * * ?      | backup-at          | write '0 2 * * *'
+        at=0 0 2 * * ?      | backup-at          | the five fields
         time-zone=Berlin    | backup-time-zone   | Europe/Berlin
         keep-last=0         | backup-keep-last   | a whole number >= 1
         keep-daily=-1       | backup-keep-daily  | a whole number of days >= 0
