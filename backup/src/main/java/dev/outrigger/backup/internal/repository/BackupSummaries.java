@@ -7,7 +7,6 @@ import dev.outrigger.backup.internal.format.names.RepositoryFileName.ManifestNam
 import dev.outrigger.backup.internal.repository.BackupCache.Mark;
 import dev.outrigger.backup.internal.repository.BackupSummary.Detail;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader.Entry;
-import dev.outrigger.backup.internal.repository.ObjectVersionMap.Key;
 import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
@@ -34,7 +33,7 @@ public final class BackupSummaries {
     }
 
     /** A failed verification changes the key, since tables or the manifest may be damaged without a new version. */
-    private Optional<Key> key(Entry entry, VerificationHistory checks) {
+    private Optional<ObjectVersionMap.Key> key(Entry entry, VerificationHistory checks) {
         String badResults = checks.results().stream()
                 .filter(name -> !name.outcome().isFine())
                 .map(name -> name.file().value())
@@ -47,7 +46,7 @@ public final class BackupSummaries {
 
     /** Sends no request. */
     public Known known(Entry entry, VerificationHistory checks) {
-        Optional<Key> key = key(entry, checks);
+        Optional<ObjectVersionMap.Key> key = key(entry, checks);
         Mark mark = key.map(cache::mark).orElse(Mark.UNKNOWN);
         return new Known(
                 key.flatMap(cache::timestamp), mark != Mark.UNKNOWN && mark != Mark.CORRUPT, mark == Mark.CORRUPT);
@@ -77,7 +76,7 @@ public final class BackupSummaries {
 
     private Optional<BackupSummary> read(Entry entry, VerificationHistory checks, Detail detail, boolean blamesManifest)
             throws IOException, BadManifestException {
-        Optional<Key> key = key(entry, checks);
+        Optional<ObjectVersionMap.Key> key = key(entry, checks);
         try {
             // Before the manifest: afterwards, the time could be that of a tombstone which has replaced it.
             Optional<Instant> storedAt =
@@ -87,7 +86,8 @@ public final class BackupSummaries {
                 return Optional.empty();
             }
             Manifest manifest = read.get().manifest();
-            Optional<Key> version = key.filter(any -> read.get().isAsListed());
+            Optional<ObjectVersionMap.Key> version =
+                    key.filter(any -> read.get().isAsListed());
             if (!manifest.status().isBackup()) {
                 version.filter(unknown -> cache.mark(unknown) == Mark.UNKNOWN)
                         .ifPresent(unknown -> cache.putMark(unknown, Mark.PASSING_TOMBSTONE));
@@ -113,7 +113,7 @@ public final class BackupSummaries {
     }
 
     private BackupSummary summarize(
-            Optional<Key> version,
+            Optional<ObjectVersionMap.Key> version,
             Manifest backup,
             VerificationHistory checks,
             boolean withTables,

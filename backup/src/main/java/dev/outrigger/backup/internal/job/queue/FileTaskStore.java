@@ -39,7 +39,11 @@ public final class FileTaskStore implements TaskStore {
         return open(directory, Job::payload);
     }
 
-    /** @param payload returns the payload of a stored task in today's layout */
+    /**
+     * Opens a store whose records may be those of an earlier release.
+     *
+     * @param payload returns the payload of a stored task in today's layout
+     */
     public static FileTaskStore open(Path directory, Function<Job, String> payload) {
         DocumentStore.Format<Job> format = new DocumentStore.Format<>(
                 "task store", ".json", Job::version, TaskCodec::encode, (id, content) -> decode(id, content, payload));
