@@ -177,7 +177,9 @@ final class SnapshotCluster implements AutoCloseable {
         String job = TestNode.jobIdOf(send("n2", Method.POST, path, body));
         Awaitility.await().untilAsserted(() -> {
             memory.clock().advance(Duration.ofSeconds(1));
-            assertThat(send("n2", Method.GET, "/jobs/" + job, "")).contains("\"state\":\"completed\"");
+            // The job's own state comes before its first nested object. Its children complete earlier.
+            assertThat(send("n2", Method.GET, "/jobs/" + job, ""))
+                    .containsPattern("^200 \\{[^{]*\"state\":\"completed\"");
         });
         return send("n2", Method.GET, "/jobs/" + job, "");
     }
