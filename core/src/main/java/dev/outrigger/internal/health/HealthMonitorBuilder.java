@@ -79,7 +79,8 @@ public final class HealthMonitorBuilder {
     }
 
     private static void add(Map<String, AddedCheck> byName, AddedCheck added) {
-        if (byName.putIfAbsent(added.name, added) != null) {
+        // The monitor adds the check of the shutdown only when its time is over.
+        if (added.name.equals(ShutdownDeadline.CHECK) || byName.putIfAbsent(added.name, added) != null) {
             throw nameTaken("checks", added.name);
         }
     }

@@ -1,10 +1,13 @@
 package dev.outrigger.internal.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import dev.outrigger.health.CheckOptions;
+import dev.outrigger.health.HealthResult;
 import dev.outrigger.testing.LogCapture;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -51,6 +54,14 @@ class ShutdownDeadlineTest {
         } finally {
             engineStopped.release();
         }
+    }
+
+    @Test
+    void aHostCannotTakeTheNameOfTheCheck() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> HealthMonitor.builder()
+                        .check("outrigger-shutdown", CheckOptions.readiness(), HealthResult::healthy))
+                .withMessageContainingAll("'outrigger-shutdown'", "Give yours another name.");
     }
 
     @Test
