@@ -1,7 +1,6 @@
 package dev.outrigger.metrics;
 
 import dev.outrigger.internal.metrics.FixedLabels;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -56,17 +55,5 @@ public final class BucketBounds {
             i++;
         }
         return i;
-    }
-
-    /** Returns whether a bucket has a bound below zero. OpenMetrics does not allow a sum for such a histogram. */
-    public boolean hasNegative() {
-        return bounds.length > 0 && bounds[0] < 0;
-    }
-
-    /**
-     * Returns the encoded end of a bucket's line before its value: the label {@code le}, the brace and a space. For exposition writers.
-     */
-    public byte[] label(int bucket) {
-        return ("le=\"" + labels[bucket].value(0) + "\"} ").getBytes(StandardCharsets.US_ASCII);
     }
 }

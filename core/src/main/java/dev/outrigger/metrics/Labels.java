@@ -59,13 +59,6 @@ public final class Labels {
         return fixed.has(name);
     }
 
-    /**
-     * Returns {@code a="1",b="2"} in UTF-8, without braces. For exposition writers; the array is shared and must not be changed.
-     */
-    public byte[] encoded() {
-        return fixed.text();
-    }
-
     @Override
     public boolean equals(Object other) {
         return other instanceof Labels labels && fixed.equals(labels.fixed);

@@ -48,7 +48,7 @@ final class AgentSettings {
 
     private static final Map<String, String> DEFAULTS_OF_EXPORTER = Map.of("address", "0.0.0.0");
 
-    /** Repeats the rule that {@link Setting} documents, since the library's public API has no method for it. */
+    /** The rule that {@link Setting} documents, for names as the operator has typed them. */
     private static final Pattern OF_BACKUPS = Pattern.compile("(backup|s3)-.*|allow-unconditional-store");
 
     /** JMX reads a space after a comma or colon as part of the key, so the pattern would match nothing. */

@@ -53,11 +53,7 @@ final class LocationProblemScan {
     }
 
     /** @param findings those that wait for an acknowledgement, also if they are no problem yet */
-    record Result(List<UpkeepProblem> problems, List<Finding> findings) {
-        boolean isEmpty() {
-            return problems.isEmpty() && findings.isEmpty();
-        }
-    }
+    record Result(List<UpkeepProblem> problems, List<Finding> findings) {}
 
     Result run() throws IOException {
         found.addAll(new ChangedFileProblems(context, repository).find());

@@ -46,11 +46,6 @@ record LiveMembers(ShardPlacement placement, Set<NodeAddress> members) {
         return plan.isDone(participants(plan)::contains);
     }
 
-    /** Tells whether no current member has work to do for one table of a plan. */
-    boolean isDone(RestorePlan plan, PlannedTable table) {
-        return table.isDone(participants(plan)::contains);
-    }
-
     /** Tells whether the coordinator of a plan has left the cluster. */
     boolean isCoordinatorGone(RestorePlan plan) {
         return !participants(plan).contains(plan.coordinator());
