@@ -45,9 +45,11 @@ public final class FailureWarmUp {
     /** Initialises classes that the event loop needs, with those nested in them. */
     public static void initialize(List<Class<?>> classes) {
         for (Class<?> outer : classes) {
+            // A security manager may forbid naming the bootstrap loader, but ours finds the JDK's classes too.
+            ClassLoader loader = (outer.getClassLoader() == null ? FailureWarmUp.class : outer).getClassLoader();
             for (Class<?> member : outer.getNestMembers()) {
                 try {
-                    Class.forName(member.getName(), true, member.getClassLoader());
+                    Class.forName(member.getName(), true, loader);
                 } catch (ClassNotFoundException e) {
                     throw new IllegalStateException(e); // It is loaded already.
                 }
