@@ -32,9 +32,7 @@ record JobTimetable(Schedule schedule, Duration jitter, Optional<Duration> lates
         for (BackupPolicy policy : policies.policies()) {
             for (ScheduledJob.Kind kind : ScheduledJob.Kind.values()) {
                 Duration jitter = kind.makesBackup() ? policy.jitter() : Duration.ZERO;
-                // Nobody has chosen the time of the default verification, so it is never too late for it.
-                Optional<Duration> latestDelay =
-                        policy.times().latestDelay().filter(any -> kind != ScheduledJob.Kind.VERIFY_NEWEST);
+                Optional<Duration> latestDelay = policy.times().latestDelay().filter(any -> kind.hasChosenTime());
                 kind.scheduleIn(policy)
                         .filter(any -> kind.isRecurring())
                         .ifPresent(schedule -> timings.put(

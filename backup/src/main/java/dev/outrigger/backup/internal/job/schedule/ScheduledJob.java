@@ -31,7 +31,7 @@ public record ScheduledJob(Kind kind, Location location) {
 
     static final Duration VERIFY_IN_BUCKET = Duration.ofDays(30);
 
-    /** What the job does. A new kind needs only a constant here, and a type of job that accepts {@link StoredBackupTaskPayload.All}. */
+    /** What the job does. A new kind needs a constant and a schedule here, and a type of job that accepts {@link StoredBackupTaskPayload.All}. */
     public enum Kind {
         /** Makes a backup of all tables. */
         BACKUP(BackupTask.JOB),
@@ -60,6 +60,11 @@ public record ScheduledJob(Kind kind, Location location) {
         /** Tells whether the job runs at regular intervals. */
         boolean isRecurring() {
             return this != REPAIR;
+        }
+
+        /** Tells whether the policy names the time. If nobody has chosen it, it is never too late for the job. */
+        boolean hasChosenTime() {
+            return this != VERIFY_NEWEST;
         }
 
         public boolean makesBackup() {
