@@ -425,10 +425,12 @@ public final class DirectoryStore implements ObjectStore {
         probe.removeLeftovers();
         probe.removeUnfinished();
         ObjectName name = probe.newName();
+        // A mount of rclone stores an empty file only after it is closed, and so perhaps after its removal.
+        byte[] content = new byte[1];
         Closeable removal = () -> delete(name);
         try (removal) { // If both fail, the reason is that of the write.
-            putIfAbsent(name, new byte[0]); // Fails if required hard links are missing, and says so.
-            replace(name, new byte[0]);
+            putIfAbsent(name, content); // Fails if required hard links are missing, and says so.
+            replace(name, content);
         }
         DirectoryStore linking = new DirectoryStore(location, allowedLocations, links.asRequired(), calls, answered);
         // A file system gets no checksum, so it cannot verify one.
