@@ -64,24 +64,29 @@ class MaintenancePageTest {
     }
 
     @Test
-    void thePageNeverUsesARouteOfTheHostAndHidesNoFault() {
-        builder.route(Route.writing(Method.POST, "/admin/maintenance").handledBy(request -> Response.empty(204)))
-                .check("disk", CheckOptions.readiness(), () -> HealthResult.unhealthy("read-only"));
-        try (Browser browser = Browser.start()) {
-            try (OpsSidecar sidecar = builder.start()) {
-                browser.open(sidecar.address().getPort());
-                assertThat(browser.count("#maintenance")).isZero();
-            }
-            try (OpsSidecar sidecar =
-                    builder.enable(OptionalRoute.ADMIN_MAINTENANCE).start()) {
-                browser.open(sidecar.address().getPort());
-                click(browser, "Begin maintenance");
-                browser.type("#maintenance-reason", REASON + "\n");
+    void thePageNeverUsesARouteOfTheHost() {
+        builder.route(Route.writing(Method.POST, "/admin/maintenance").handledBy(request -> Response.empty(204)));
+        try (Browser browser = Browser.start();
+                OpsSidecar sidecar = builder.start()) {
+            browser.open(sidecar.address().getPort());
 
-                browser.await(() -> browser.text("#verdict p").contains("in maintenance"));
-                browser.lookAt("maintenance-and-fault");
-                assertThat(browser.firstScreen()).contains("Not ready", "read-only", REASON);
-            }
+            assertThat(browser.count("#maintenance")).isZero();
+        }
+    }
+
+    @Test
+    void maintenanceHidesNoFault() {
+        builder.enable(OptionalRoute.ADMIN_MAINTENANCE)
+                .check("disk", CheckOptions.readiness(), () -> HealthResult.unhealthy("read-only"));
+        try (Browser browser = Browser.start();
+                OpsSidecar sidecar = builder.start()) {
+            browser.open(sidecar.address().getPort());
+            click(browser, "Begin maintenance");
+            browser.type("#maintenance-reason", REASON + "\n");
+
+            browser.await(() -> browser.text("#verdict p").contains("in maintenance"));
+            browser.lookAt("maintenance-and-fault");
+            assertThat(browser.firstScreen()).contains("Not ready", "read-only", REASON);
         }
     }
 
