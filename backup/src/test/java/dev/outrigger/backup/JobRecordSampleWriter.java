@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.store.MemoryStore;
 import dev.outrigger.testing.ReleasedSample;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Writes the sample for {@link ReleasedJobRecordTest}. Runs as a test only if it is named, as {@code add-release.sh} does. */
@@ -32,6 +33,11 @@ final class JobRecordSampleWriter {
 
     /** Lets the store refuse the lock file of the backup {@code refused}. */
     static void failABackup(ReplaceableNode host) {
+        fail(host, () -> request(host, "refused"));
+    }
+
+    /** Starts a job for the backup {@code refused}, and waits until the store has let it fail. */
+    static void fail(ReplaceableNode host, Supplier<String> job) {
         host.node.store().setHook(new MemoryStore.Hook() {
             @Override
             public void before(MemoryStore.Operation operation, String name) throws IOException {
@@ -41,7 +47,7 @@ final class JobRecordSampleWriter {
             }
         });
         host.node.clock.advance(Duration.ofSeconds(1));
-        host.node.await(request(host, "refused"), "failed");
+        host.node.await(job.get(), "failed");
         host.node.store().setHook(StoreHooks.NONE);
     }
 

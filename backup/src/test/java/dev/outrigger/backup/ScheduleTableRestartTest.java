@@ -61,6 +61,23 @@ class ScheduleTableRestartTest {
     }
 
     @Test
+    void theFailedRetryOfAnOlderJobThatTheTableCouldNotStoreIsReported() throws Exception {
+        JobRecordSampleWriter.failABackup(host);
+        String older = host.node.jobs("backup").getFirst().string("id");
+        host.backUp("tuesday");
+        assertThat(latest()).isEmpty();
+        blockWrites();
+        JobRecordSampleWriter.fail(host, () -> {
+            assertThat(host.node.post("/jobs/" + older + "/retry", "")).startsWith("20");
+            return older;
+        });
+
+        host.restart();
+
+        assertThat(latest()).endsWith(FAILURE);
+    }
+
+    @Test
     void aSuccessThatTheTableCouldNotStoreClearsAFailure() throws Exception {
         JobRecordSampleWriter.failABackup(host);
         blockWrites();

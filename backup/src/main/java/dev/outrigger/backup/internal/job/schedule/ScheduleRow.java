@@ -2,10 +2,12 @@ package dev.outrigger.backup.internal.job.schedule;
 
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonWriter;
+import dev.outrigger.task.TaskId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What last happened to a recurring job on this node, and what is due.
@@ -42,9 +44,14 @@ public record ScheduleRow(List<EndedRun> runs, Optional<Deadline> deadline) {
         return runs.reversed().stream().findFirst();
     }
 
-    /** Tells whether a run is surely later than all of this row. Its time alone does not show that, since the clock may have been set back. */
-    boolean precedes(EndedRun run) {
-        return last().map(last -> run.at().isAfter(last.at()) && run.job().compareTo(last.job()) >= 0)
+    /**
+     * Tells whether a run is surely later than all of this row. Its time alone does not show that, since the clock may have been set back.
+     *
+     * @param endedBefore the jobs that have ended before the run. If its job was retried, they include newer ones
+     */
+    boolean precedes(EndedRun run, Set<TaskId> endedBefore) {
+        return last().map(last -> run.at().isAfter(last.at())
+                        && (run.job().compareTo(last.job()) >= 0 || endedBefore.contains(last.job())))
                 .orElse(true);
     }
 

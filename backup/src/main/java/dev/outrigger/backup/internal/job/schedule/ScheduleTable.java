@@ -107,11 +107,13 @@ public final class ScheduleTable implements TaskDigest {
             rows.remove(UNSCHEDULED); // It gets the backups of a location that has lost its schedule.
         }
         Map<String, ScheduleRow> known = Map.copyOf(rows);
+        Set<TaskId> ended = new HashSet<>();
         for (Job job : inOrderOfEnds(newestFirst)) {
             record(
                     job,
                     migration::lastEnd,
-                    (key, run) -> known.getOrDefault(key, ScheduleRow.EMPTY).precedes(run));
+                    (key, run) -> known.getOrDefault(key, ScheduleRow.EMPTY).precedes(run, ended));
+            ended.add(job.id());
         }
     }
 
