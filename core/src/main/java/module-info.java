@@ -49,6 +49,7 @@ module dev.outrigger.core {
     requires static io.prometheus.metrics.model;
     requires static io.prometheus.writer.text;
     requires static jdk.jfr;
+    requires static jdk.management;
     requires static transitive org.jspecify;
     requires transitive simpleclient;
 }

@@ -12,7 +12,10 @@ public enum OptionalRoute {
     /** {@code POST /cluster/down}: declares another member dead. Needs a cluster whose provider implements {@code down}. */
     CLUSTER_DOWN(Method.POST, "/cluster/down", "Declares another member dead", true),
 
-    /** {@code GET /admin/threads}: the threads of the process with their stacks. */
+    /**
+     * {@code GET /admin/threads}: the threads of the process with their stacks. A node with a run file also gets
+     * {@code GET /admin/evidence}, which has the threads of earlier processes that hung.
+     */
     ADMIN_THREADS(Method.GET, "/admin/threads", "The threads of the process, deadlocks first", false),
 
     /** {@code GET /admin/transitions}: the last status changes. */
@@ -24,6 +27,16 @@ public enum OptionalRoute {
             "/admin/jfr",
             "Records the process with Java Flight Recorder, and returns the recording",
             false),
+
+    /** {@code POST /admin/histogram}: the classes that fill the heap. Counting them pauses the process. */
+    ADMIN_HISTOGRAM(
+            Method.POST, "/admin/histogram", "Pauses the process, and returns the classes that fill its heap", false),
+
+    /**
+     * {@code POST /admin/loggers}: changes the level of a logger for a time, in Logback, Log4j 2 or {@code java.util.logging}.
+     * {@code GET} lists the levels, and {@code DELETE} ends a change.
+     */
+    ADMIN_LOGGERS(Method.POST, "/admin/loggers", "Changes the level of a logger for a time", false),
 
     /**
      * {@code POST /admin/maintenance}: marks this node as not ready, until a {@code DELETE} or the end of the process. Clients that do

@@ -31,6 +31,8 @@ public enum Setting {
     TRUSTED_PROXIES("addresses or ranges such as 10.0.0.0/8, separated by commas", Detail.OF_PARSER),
     /** The names under which browsers may call routes that write. */
     HOST_NAMES("names without a port, separated by commas", Detail.OF_PARSER),
+    /** Whether the routes for threads, transitions, recordings, the class histogram and log levels are enabled. */
+    DIAGNOSTICS("true or false"),
     /** The locations that backups are allowed at. */
     BACKUP_ROOTS("file:///directory or s3://bucket/prefix, separated by commas", Detail.OF_PARSER_WITHOUT_VALUE),
     /** What {@code /metrics} offers beyond its default formats and names. */

@@ -127,6 +127,24 @@ final class AccessConfig {
         }
     }
 
+    /**
+     * Tells whether the setting {@code diagnostics} may enable its routes, and warns if not. The start goes on, since an operator sets it
+     * during an incident.
+     */
+    boolean allowsDiagnostics(List<Listener> listeners) {
+        for (Listener listener : listeners) {
+            boolean authenticates = authenticator.isPresent() || (insecureWrites && listener.isCertificateRequired());
+            if (listener.isExposed() && !authenticates) {
+                LOG.warn(
+                        "The setting diagnostics enables no route, since other machines could call them at {} without a token."
+                                + " Set token-file, or use a loopback address.",
+                        listener.address());
+                return false;
+            }
+        }
+        return true;
+    }
+
     AuthPolicy authPolicy() {
         return new AuthPolicy(Set.copyOf(anonymousPaths), protectProbes);
     }

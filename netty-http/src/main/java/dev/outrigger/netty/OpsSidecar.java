@@ -5,7 +5,6 @@ import dev.outrigger.internal.file.FileWatch;
 import dev.outrigger.internal.health.HealthMonitor;
 import dev.outrigger.internal.health.LibraryRegistrar;
 import dev.outrigger.internal.probe.HealthRoutes;
-import dev.outrigger.internal.probe.RunRecorder;
 import dev.outrigger.internal.probe.VerdictNotifier;
 import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.internal.runtime.LogQueue;
@@ -19,7 +18,6 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -73,7 +71,7 @@ public final class OpsSidecar implements AutoCloseable {
             ClusterModule cluster,
             LogQueue.Lease logLease,
             FileWatch fileWatch,
-            Optional<RunRecorder> runRecorder,
+            DiagnosticsModule diagnostics,
             SidecarContext context,
             List<ShutdownHook> shutdownHooks,
             Duration drainDelay) {}
@@ -100,7 +98,7 @@ public final class OpsSidecar implements AutoCloseable {
             for (StartHook hook : hooks) {
                 hook.run(parts.context);
             }
-            parts.runRecorder.ifPresent(RunRecorder::start);
+            parts.diagnostics.start();
         } catch (Throwable e) { // The host's code may throw an Error too, which must not leave a port open.
             close(Duration.ZERO);
             throw e;
@@ -263,7 +261,7 @@ public final class OpsSidecar implements AutoCloseable {
         attempt(parts.monitor::close);
         attempt(() -> awaitHostCalls(stoppedAt)); // A host without hooks stops its engine after this method.
         parts.verdictNotifiers.forEach(notifier -> attempt(notifier::close));
-        attempt(() -> parts.runRecorder.ifPresent(RunRecorder::close));
+        attempt(parts.diagnostics::close);
         attempt(() -> LOG.info("{}: the sidecar is closed", parts.context.nodeId()));
         attempt(parts.logLease::close);
         closed.countDown();

@@ -116,6 +116,12 @@ public final class OpsSidecarBuilder implements Registrar {
                         .orElseThrow(IllegalArgumentException::new)));
             }
         });
+        settings.ifSet(Setting.DIAGNOSTICS, word -> {
+            config.operatorWantsDiagnostics = TypedValues.flag(word);
+            if (!config.operatorWantsDiagnostics) {
+                config.enabledRoutes.removeAll(SidecarConfig.DIAGNOSTIC_ROUTES);
+            }
+        });
         config.operatorSettings.add(settings);
         return this;
     }
@@ -499,6 +505,28 @@ public final class OpsSidecarBuilder implements Registrar {
     }
 
     /**
+     * {@linkplain #enable Enables} the routes that help to find a fault: the threads, the transitions, the flight recording, the class
+     * histogram and the log levels. Some of them write, so an address that other machines can reach needs {@link #auth}.
+     *
+     * <p>Default: they answer 404, unless the operator's setting {@code diagnostics} is true.
+     */
+    public OpsSidecarBuilder enableDiagnostics() {
+        config.enabledRoutes.addAll(SidecarConfig.DIAGNOSTIC_ROUTES);
+        return this;
+    }
+
+    /**
+     * Turns off the checks {@code outrigger-deadlock}, {@code outrigger-heap}, {@code outrigger-descriptors} and
+     * {@code outrigger-disk}, and their gauges. Use this if the host checks these faults itself, or with other limits.
+     *
+     * <p>Default: they begin 15 s after the start, and make the node degraded at worst.
+     */
+    public OpsSidecarBuilder withoutJvmChecks() {
+        config.health.jvmChecks(false);
+        return this;
+    }
+
+    /**
      * Disables the statistics of clients and the route {@code /admin/clients}. Use this where the addresses of clients
      * must not be stored.
      *
@@ -556,7 +584,8 @@ public final class OpsSidecarBuilder implements Registrar {
     /**
      * Records in a file of 256 KiB whether this process shuts down cleanly, and the reason for the last liveness
      * failure. After the next start, {@code /api/v1/status} shows both, so that an operator can find out why the node
-     * was restarted.
+     * was restarted. When the node first fails liveness or finds a deadlock, it also stores its threads in that directory,
+     * for {@code /admin/evidence}. The check {@code outrigger-disk} watches the directory's volume.
      *
      * <p>Default: nothing is recorded.
      *

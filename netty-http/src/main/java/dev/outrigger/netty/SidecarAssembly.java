@@ -13,13 +13,10 @@ import dev.outrigger.internal.admin.FileMetrics;
 import dev.outrigger.internal.admin.LogMetrics;
 import dev.outrigger.internal.admin.MaintenanceRoutes;
 import dev.outrigger.internal.admin.OpenApiRoute;
-import dev.outrigger.internal.admin.RecordingRoute;
 import dev.outrigger.internal.admin.RegistryRoute;
 import dev.outrigger.internal.admin.RootRoute;
 import dev.outrigger.internal.admin.SecretRoutes;
 import dev.outrigger.internal.admin.StatusPage;
-import dev.outrigger.internal.admin.ThreadsRoute;
-import dev.outrigger.internal.admin.TransitionsRoute;
 import dev.outrigger.internal.file.AccessFile;
 import dev.outrigger.internal.file.FileWatch;
 import dev.outrigger.internal.health.BackupSettings;
@@ -41,7 +38,6 @@ import dev.outrigger.internal.probe.HealthMetrics;
 import dev.outrigger.internal.probe.HealthRoutes;
 import dev.outrigger.internal.probe.NodeStatus;
 import dev.outrigger.internal.probe.PreviousRun;
-import dev.outrigger.internal.probe.RunRecorder;
 import dev.outrigger.internal.probe.StatusRoute;
 import dev.outrigger.internal.probe.StatusText;
 import dev.outrigger.internal.probe.VerdictNotifier;
@@ -66,9 +62,9 @@ import dev.outrigger.netty.internal.server.WorkerPools;
 import dev.outrigger.ops.AuditLog;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.ops.LaneExecutor;
-import dev.outrigger.ops.OptionalRoute;
 import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.secrets.SecretStore;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -203,19 +199,17 @@ final class SidecarAssembly {
                 config.backupSettings());
         HealthRoutes health =
                 HealthRoutes.of(config.nodeId, monitor, workerPools.of(Lane.OPS), scheduler, config.nanoTime);
-        Optional<RunRecorder> runRecorder = config.runFileDirectory.flatMap(
-                directory -> RunRecorder.open(directory, config.nodeId, health::report, config.wallClock));
+        DiagnosticsModule diagnostics = new DiagnosticsModule(config, monitor, health::report, context);
         try {
-            return start(health, context, runRecorder);
+            return start(health, context, diagnostics);
         } catch (RuntimeException | Error e) {
-            runRecorder.ifPresent(RunRecorder::close);
+            diagnostics.close();
             throw e;
         }
     }
 
-    private OpsSidecar start(HealthRoutes health, SidecarContext context, Optional<RunRecorder> runRecorder) {
-        List<ListenerConfig> listenerConfigs =
-                listenerConfigs(health, context, runRecorder.flatMap(RunRecorder::previous));
+    private OpsSidecar start(HealthRoutes health, SidecarContext context, DiagnosticsModule diagnostics) {
+        List<ListenerConfig> listenerConfigs = listenerConfigs(health, context, diagnostics);
         // The next two steps run while another thread is still opening the event loop.
         monitor.start();
         FailureWarmUp.initialize(SidecarServer.classesOfARequest());
@@ -243,15 +237,15 @@ final class SidecarAssembly {
                 cluster,
                 LogQueue.lease(),
                 fileWatch,
-                runRecorder,
+                diagnostics,
                 context,
                 List.copyOf(config.shutdownHooks),
                 config.drainDelay));
     }
 
     private List<ListenerConfig> listenerConfigs(
-            HealthRoutes health, SidecarContext context, Optional<PreviousRun> previousRun) {
-        RouteTable table = createRouteTable(health, context, previousRun);
+            HealthRoutes health, SidecarContext context, DiagnosticsModule diagnostics) {
+        RouteTable table = createRouteTable(health, context, diagnostics);
         config.access.validate(
                 table, listeners.stream().map(OpenListener::listener).toList());
         ClientTable clientTable = new ClientTable(RequestRecorder.templates(table));
@@ -284,9 +278,8 @@ final class SidecarAssembly {
         return listenerConfigs;
     }
 
-    private RouteTable createRouteTable(
-            HealthRoutes health, SidecarContext context, Optional<PreviousRun> previousRun) {
-        List<Route> routes = routes(health, context, previousRun);
+    private RouteTable createRouteTable(HealthRoutes health, SidecarContext context, DiagnosticsModule diagnostics) {
+        List<Route> routes = routes(health, context, diagnostics);
         List<Route> edited = edited(routes);
         RouteTable table = RouteTable.of(config.pathPrefix, edited);
         routeTable.set(table);
@@ -310,7 +303,7 @@ final class SidecarAssembly {
         return sorted;
     }
 
-    private List<Route> routes(HealthRoutes health, SidecarContext context, Optional<PreviousRun> previousRun) {
+    private List<Route> routes(HealthRoutes health, SidecarContext context, DiagnosticsModule diagnostics) {
         List<Route> hostRoutes = new ArrayList<>(config.routes);
         List<Route> extensionRoutes = new ArrayList<>();
         for (Function<? super SidecarContext, ? extends List<Route>> factory : config.routeFactories) {
@@ -340,11 +333,14 @@ final class SidecarAssembly {
         routes.add(MetricsRoute.of(
                 collector, workerPools.of(Lane.SCRAPE), scheduler, System::nanoTime, config.metricsFeatures));
         routes.addAll(cluster.routes());
-        routes.addAll(diagnosticRoutes());
+        if (config.clientStatsEnabled) {
+            routes.addAll(ClientRoutes.of(clients::get));
+        }
+        routes.addAll(diagnostics.routes());
         if (config.maintenanceGate.isPresent()) {
             routes.addAll(MaintenanceRoutes.of(config.maintenanceGate.get(), health::report, context.audit()));
         }
-        routes.add(statusRoute(status, previousRun));
+        routes.add(statusRoute(status, diagnostics.previousRun()));
         if (config.secrets.isPresent()) {
             routes.addAll(SecretRoutes.of(
                     config.secrets.get(), config.adminPrefix, config.isSingleNode(), context::isDraining));
@@ -390,6 +386,7 @@ final class SidecarAssembly {
         List<MetricsSource> sources = new ArrayList<>();
         sources.add(requestMetrics);
         sources.add(HealthMetrics.of(prefix, health::report, cluster::hasLeaveFailed, monitor.hostCalls()));
+        sources.addAll(monitor.jvmChecks().metrics(prefix));
         sources.addAll(cluster.metrics());
         if (secrets.isPresent()) {
             sources.add(MetricsSource.of(
@@ -418,23 +415,6 @@ final class SidecarAssembly {
     private long secondsUntilCertificateExpires() {
         return Duration.between(config.wallClock.instant(), CertificateCheck.firstExpiry(tlsSources))
                 .toSeconds();
-    }
-
-    private List<Route> diagnosticRoutes() {
-        List<Route> routes = new ArrayList<>();
-        if (config.clientStatsEnabled) {
-            routes.addAll(ClientRoutes.of(clients::get));
-        }
-        if (config.enabledRoutes.contains(OptionalRoute.ADMIN_THREADS)) {
-            routes.add(ThreadsRoute.of());
-        }
-        if (config.enabledRoutes.contains(OptionalRoute.ADMIN_TRANSITIONS)) {
-            routes.add(TransitionsRoute.of(monitor));
-        }
-        if (config.enabledRoutes.contains(OptionalRoute.ADMIN_JFR)) {
-            routes.add(RecordingRoute.of(workerPools.of(Lane.OPS), scheduler));
-        }
-        return routes;
     }
 
     private NodeStatus.Sources statusSources(HealthRoutes health) {
@@ -479,6 +459,11 @@ final class SidecarAssembly {
         @Override
         public AuditLog audit() {
             return AuditLog.toLogger();
+        }
+
+        @Override
+        public void watchVolume(Path path) {
+            monitor.jvmChecks().watchVolume(path);
         }
     }
 }

@@ -53,8 +53,15 @@ final class SidecarConfig {
 
     static final Pattern NODE_ID = Pattern.compile("[!-~]{1,128}");
 
+    static final Set<OptionalRoute> DIAGNOSTIC_ROUTES = Set.of(
+            OptionalRoute.ADMIN_THREADS,
+            OptionalRoute.ADMIN_TRANSITIONS,
+            OptionalRoute.ADMIN_JFR,
+            OptionalRoute.ADMIN_HISTOGRAM,
+            OptionalRoute.ADMIN_LOGGERS);
+
     final String nodeId;
-    final HealthMonitorBuilder health = HealthMonitor.builder();
+    final HealthMonitorBuilder health = HealthMonitor.builder().jvmChecks(true);
     final AccessConfig access = new AccessConfig();
     final List<Route> routes = new ArrayList<>();
     final List<Function<? super SidecarContext, ? extends List<Route>>> routeFactories = new ArrayList<>();
@@ -67,6 +74,7 @@ final class SidecarConfig {
     final List<ShutdownHook> shutdownHooks = new ArrayList<>();
     final List<ConnectivityProbe> probes = new ArrayList<>();
     final Set<OptionalRoute> enabledRoutes = EnumSet.noneOf(OptionalRoute.class);
+    boolean operatorWantsDiagnostics;
     Optional<ReadinessGate> maintenanceGate = Optional.empty();
     final Set<MetricsFeature> metricsFeatures = EnumSet.noneOf(MetricsFeature.class);
     final List<Listener> listeners = new ArrayList<>();
@@ -205,6 +213,15 @@ final class SidecarConfig {
             // works.
             return false;
         }
+    }
+
+    /** Returns the routes that the host has enabled, and those of the setting {@code diagnostics} if no stranger could call them. */
+    Set<OptionalRoute> routesInEffect() {
+        Set<OptionalRoute> routes = EnumSet.copyOf(enabledRoutes);
+        if (operatorWantsDiagnostics && access.allowsDiagnostics(allListeners())) {
+            routes.addAll(DIAGNOSTIC_ROUTES);
+        }
+        return routes;
     }
 
     /** Returns the optional routes that the host can enable with these settings. */

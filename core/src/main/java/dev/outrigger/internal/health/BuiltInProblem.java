@@ -134,6 +134,30 @@ public enum BuiltInProblem {
             "the message of the check. If your own token has stopped working, the `outrigger.files` log has the same text.",
             "Repair the file. The sidecar loads it within 10 seconds, without a restart."),
 
+    DEADLOCK(
+            CheckReport.REASON_PREFIX + "outrigger-deadlock",
+            "Threads of the process wait for each other's locks, and will never continue. Requests that need these threads or locks hang.",
+            "the check in `/health`, which has the threads and their stacks.",
+            "Save the stacks in this check's details for the developers of the host. Then restart the node."),
+
+    HEAP(
+            CheckReport.REASON_PREFIX + "outrigger-heap",
+            "The heap is still almost full after each garbage collection. The node is slow, and may soon run out of memory.",
+            "`POST /admin/histogram`, which lists the classes that fill the heap.",
+            "Find what fills the heap with POST /admin/histogram before you restart the node. If nothing leaks, raise -Xmx."),
+
+    DESCRIPTORS(
+            CheckReport.REASON_PREFIX + "outrigger-descriptors",
+            "The process uses almost all the file descriptors that it may have. Without one, it can neither open a file nor accept a connection.",
+            "the check in `/health`, which has the numbers.",
+            "If the number keeps growing, something does not close its files or connections, so report that and restart the node. Otherwise raise the limit of open files."),
+
+    DISK(
+            CheckReport.REASON_PREFIX + "outrigger-disk",
+            "A volume that the node writes to is almost full, or does not answer.",
+            "the check in `/health`, which names the path.",
+            "Free space on the volume, or enlarge it. Do not delete files of the engine by hand."),
+
     SHARDS(
             "shards",
             "Too few shards are available on this node. By default, one available shard is enough.",

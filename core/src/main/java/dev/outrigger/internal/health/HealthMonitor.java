@@ -68,6 +68,7 @@ public final class HealthMonitor implements AutoCloseable {
     private final ShutdownDeadline shutdown;
     private final TransitionLog log;
     private final ReportPublisher publisher = new ReportPublisher();
+    private final JvmChecks jvmChecks = new JvmChecks();
     private final Object lock = new Object();
 
     /** The shard poller and the checks of the report, followed by the background checks. Guarded by the lock. */
@@ -229,6 +230,10 @@ public final class HealthMonitor implements AutoCloseable {
     /** Returns the provider of the shard states, if the host has one. */
     public Optional<ShardProvider> shardProvider() {
         return provider;
+    }
+
+    public JvmChecks jvmChecks() {
+        return jvmChecks;
     }
 
     /** Returns what admits the calls of the host, those of this monitor and all others. */

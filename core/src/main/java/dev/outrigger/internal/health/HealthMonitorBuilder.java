@@ -33,6 +33,7 @@ public final class HealthMonitorBuilder {
     String member = "this node";
     Duration livenessGrace = DEFAULT_LIVENESS_GRACE;
     boolean pausesHostCalls = true;
+    boolean checksJvm;
 
     @Nullable
     JobPauses pauses;
@@ -143,6 +144,12 @@ public final class HealthMonitorBuilder {
     /** Sets whether the {@linkplain HostCalls calls of the host} can be paused. Default: true. */
     public HealthMonitorBuilder pauseHostCalls(boolean pauses) {
         pausesHostCalls = pauses;
+        return this;
+    }
+
+    /** Sets whether the node has the {@link JvmChecks}. Default: false. */
+    public HealthMonitorBuilder jvmChecks(boolean enabled) {
+        checksJvm = enabled;
         return this;
     }
 
