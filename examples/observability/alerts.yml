@@ -106,7 +106,7 @@ groups:
 
       - alert: CheckFailing
         # Among these checks are backup-latest, backup-locations, backup-replacement and backup-upkeep.
-        # backup-tables is only degraded if a restore would fail.
+        # backup-tables is only degraded if a restore would fail. The checks of the JVM are degraded at worst, and have the next four alerts.
         expr: >-
           outrigger_health_status{critical="false"} == 0
           or outrigger_health_status{critical="false", check="backup-tables"} < 1
@@ -117,6 +117,49 @@ groups:
           summary: 'The check {{ $labels.check }} of {{ $labels.instance }} fails'
           description: 'The node still serves requests. GET /health/checks/{{ $labels.check }} on this node says what is wrong, and what to do.'
           runbook: docs/troubleshooting.md#checkfailing
+
+      - alert: ThreadsDeadlocked
+        # The gauge counts only confirmed deadlocks. The check is also degraded if its search times out.
+        expr: outrigger_deadlocked_threads > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $value }} threads of {{ $labels.instance }} are deadlocked'
+          description: 'Requests that need them hang. Save their stacks from GET /health/checks/outrigger-deadlock on this node, and then restart it.'
+          runbook: docs/troubleshooting.md#threadsdeadlocked
+
+      - alert: HeapAlmostFull
+        # The gauge keeps its value until the next collection, so the check decides whether it is recent.
+        expr: outrigger_heap_after_gc_ratio and on (job, instance) outrigger_health_status{check="outrigger-heap"} == 0.5
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The heap of {{ $labels.instance }} is {{ $value | humanizePercentage }} full after garbage collection'
+          description: 'The node may soon run out of memory. Before you restart it, POST /admin/histogram lists the classes that fill the heap.'
+          runbook: docs/troubleshooting.md#heapalmostfull
+
+      - alert: FileDescriptorsAlmostUsed
+        expr: outrigger_file_descriptors_ratio and on (job, instance) outrigger_health_status{check="outrigger-descriptors"} == 0.5
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its file descriptors'
+          description: 'It may soon be unable to open files and accept connections. Find what it does not close, or raise its limit of open files.'
+          runbook: docs/troubleshooting.md#filedescriptorsalmostused
+
+      - alert: VolumeAlmostFull
+        # The check, unlike the gauges, also notices a volume that does not answer.
+        expr: outrigger_health_status{check="outrigger-disk"} == 0.5
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'A volume of {{ $labels.instance }} is almost full, or does not answer'
+          description: 'GET /health/checks/outrigger-disk on this node names the path. Free space on the volume, or enlarge it.'
+          runbook: docs/troubleshooting.md#volumealmostfull
 
       - alert: MetricsLost
         # A scrape succeeds without the metrics that throw or hang, so "up" stays 1.

@@ -373,6 +373,98 @@ tests:
               summary: 'The check backup-upkeep of n1:8080 fails'
               description: 'The node still serves requests. GET /health/checks/backup-upkeep on this node says what is wrong, and what to do.'
               runbook: 'docs/troubleshooting.md#checkfailing'
+  # Two threads of one node are deadlocked, which raises no second alert. On the other node, the search times out.
+  - interval: 1m
+    input_series:
+      - series: 'outrigger_deadlocked_threads{job="db", instance="n1:8080"}'
+        values: '0 2x20'
+      - series: 'outrigger_health_status{job="db", instance="n1:8080", check="outrigger-deadlock", kind="readiness", critical="false"}'
+        values: '1 0.5x20'
+      - series: 'outrigger_deadlocked_threads{job="db", instance="n2:8080"}'
+        values: '0x21'
+      - series: 'outrigger_health_status{job="db", instance="n2:8080", check="outrigger-deadlock", kind="readiness", critical="false"}'
+        values: '0.5x21'
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: ThreadsDeadlocked
+      - eval_time: 20m
+        alertname: CheckFailing
+      - eval_time: 2m
+        alertname: ThreadsDeadlocked
+        exp_alerts:
+          - exp_labels: {job: 'db', instance: 'n1:8080', severity: 'critical'}
+            exp_annotations:
+              summary: '2 threads of n1:8080 are deadlocked'
+              description: 'Requests that need them hang. Save their stacks from GET /health/checks/outrigger-deadlock on this node, and then restart it.'
+              runbook: 'docs/troubleshooting.md#threadsdeadlocked'
+  # The heap of one node stays full. The other node has not needed a collection since its heap was full once.
+  - interval: 1m
+    input_series:
+      - series: 'outrigger_heap_after_gc_ratio{job="db", instance="n1:8080"}'
+        values: '0.4 0.96x20'
+      - series: 'outrigger_health_status{job="db", instance="n1:8080", check="outrigger-heap", kind="readiness", critical="false"}'
+        values: '1 0.5x20'
+      - series: 'outrigger_heap_after_gc_ratio{job="db", instance="n2:8080"}'
+        values: '0.95x21'
+      - series: 'outrigger_health_status{job="db", instance="n2:8080", check="outrigger-heap", kind="readiness", critical="false"}'
+        values: '1x21'
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: HeapAlmostFull
+      - eval_time: 20m
+        alertname: CheckFailing
+      - eval_time: 3m
+        alertname: HeapAlmostFull
+        exp_alerts:
+          - exp_labels: {job: 'db', instance: 'n1:8080', severity: 'warning'}
+            exp_annotations:
+              summary: 'The heap of n1:8080 is 96% full after garbage collection'
+              description: 'The node may soon run out of memory. Before you restart it, POST /admin/histogram lists the classes that fill the heap.'
+              runbook: 'docs/troubleshooting.md#heapalmostfull'
+  # One node leaks file descriptors. The other has a short peak.
+  - interval: 1m
+    input_series:
+      - series: 'outrigger_file_descriptors_ratio{job="db", instance="n1:8080"}'
+        values: '0.5 0.93x20'
+      - series: 'outrigger_health_status{job="db", instance="n1:8080", check="outrigger-descriptors", kind="readiness", critical="false"}'
+        values: '1 0.5x20'
+      - series: 'outrigger_file_descriptors_ratio{job="db", instance="n2:8080"}'
+        values: '0.5 0.5 0.5 0.95 0.5x17'
+      - series: 'outrigger_health_status{job="db", instance="n2:8080", check="outrigger-descriptors", kind="readiness", critical="false"}'
+        values: '1 1 1 0.5 1x17'
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: FileDescriptorsAlmostUsed
+      - eval_time: 20m
+        alertname: CheckFailing
+      - eval_time: 3m
+        alertname: FileDescriptorsAlmostUsed
+        exp_alerts:
+          - exp_labels: {job: 'db', instance: 'n1:8080', severity: 'warning'}
+            exp_annotations:
+              summary: 'n1:8080 uses 93% of its file descriptors'
+              description: 'It may soon be unable to open files and accept connections. Find what it does not close, or raise its limit of open files.'
+              runbook: 'docs/troubleshooting.md#filedescriptorsalmostused'
+  # The volume of one node stays full. The other node deletes files after three minutes.
+  - interval: 1m
+    input_series:
+      - series: 'outrigger_health_status{job="db", instance="n1:8080", check="outrigger-disk", kind="readiness", critical="false"}'
+        values: '1 0.5x20'
+      - series: 'outrigger_health_status{job="db", instance="n2:8080", check="outrigger-disk", kind="readiness", critical="false"}'
+        values: '0.5x3 1x17'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: VolumeAlmostFull
+      - eval_time: 20m
+        alertname: CheckFailing
+      - eval_time: 6m
+        alertname: VolumeAlmostFull
+        exp_alerts:
+          - exp_labels: {job: 'db', instance: 'n1:8080', check: 'outrigger-disk', kind: 'readiness', critical: 'false', severity: 'critical'}
+            exp_annotations:
+              summary: 'A volume of n1:8080 is almost full, or does not answer'
+              description: 'GET /health/checks/outrigger-disk on this node names the path. Free space on the volume, or enlarge it.'
+              runbook: 'docs/troubleshooting.md#volumealmostfull'
   # One source of metrics fails in each scrape, and another one once.
   - interval: 1m
     input_series:

@@ -34,7 +34,7 @@ class AlertRulesTest {
                 .map(line -> line.substring("- alert: ".length()))
                 .toList();
 
-        assertThat(alerts).hasSizeBetween(1, 14).allSatisfy(alert -> {
+        assertThat(alerts).hasSizeBetween(1, 18).allSatisfy(alert -> {
             assertThat(rules).contains("runbook: docs/troubleshooting.md#" + alert.toLowerCase(Locale.ROOT) + "\n");
             assertThat(paragraphs).contains("\n### " + alert + "\n");
             assertThat(cases)

@@ -103,8 +103,9 @@ class AlertsTest {
             assertThat(prometheus.answer("ALERTS{alertname=\"DataNodeMissing\",job=\"raft-kv\"}"))
                     .endsWith("\"result\":[]}}");
             // ShardRecoveryStalled needs named shards. It fires in the scenarios of Kafka Streams and Pekko.
+            // The faults of a JVM need processes of their own, so their alerts have only the cases of promtool.
             assertThat(ALERT.matcher(rules).results().map(alert -> alert.group(1)))
-                    .filteredOn(name -> !name.equals("ShardRecoveryStalled"))
+                    .filteredOn(name -> !name.matches("ShardRecoveryStalled|ThreadsDeadlocked|.*Almost.*"))
                     .hasSize(13);
         }
     }
