@@ -3,6 +3,7 @@ package dev.outrigger.internal.admin;
 import dev.outrigger.http.Route;
 import dev.outrigger.ops.OptionalRoute;
 import dev.outrigger.ops.SidecarContext;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -11,10 +12,16 @@ public final class ProfilingRoutes {
 
     private ProfilingRoutes() {}
 
-    /** Returns those of the routes that are enabled. */
+    /** Returns those of the routes that are enabled. Together, they serve one request at a time. */
     public static List<Route> of(Set<OptionalRoute> enabled, SidecarContext context) {
-        return enabled.contains(OptionalRoute.ADMIN_JFR)
-                ? List.of(RecordingRoute.of(context.lane(), context.loop()))
-                : List.of();
+        ProfilingPermit permit = new ProfilingPermit();
+        List<Route> routes = new ArrayList<>();
+        if (enabled.contains(OptionalRoute.ADMIN_JFR)) {
+            routes.add(RecordingRoute.of(context.lane(), context.loop(), permit));
+        }
+        if (enabled.contains(OptionalRoute.ADMIN_HISTOGRAM)) {
+            routes.add(HistogramRoute.of(permit));
+        }
+        return routes;
     }
 }

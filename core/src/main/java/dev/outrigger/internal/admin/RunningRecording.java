@@ -22,17 +22,20 @@ final class RunningRecording {
     static final String MEDIA_TYPE = "application/octet-stream";
 
     private final FlightRecording recording;
+    private final boolean asText;
     private final Executor lane;
     private final Runnable onClose;
     private final AtomicBoolean ending = new AtomicBoolean();
     private final CompletableFuture<Response> response = new CompletableFuture<>();
 
     /**
+     * @param asText whether the response is the {@link LeakReport} instead of the recording
      * @param lane runs the code that stops the recording
      * @param onClose runs after the recording and its file are deleted
      */
-    RunningRecording(FlightRecording recording, Executor lane, Runnable onClose) {
+    RunningRecording(FlightRecording recording, boolean asText, Executor lane, Runnable onClose) {
         this.recording = recording;
+        this.asText = asText;
         this.lane = lane;
         this.onClose = onClose;
     }
@@ -62,14 +65,18 @@ final class RunningRecording {
     }
 
     private void discard() {
-        recording.close();
-        onClose.run();
-        response.cancel(false);
+        try {
+            recording.close();
+        } finally {
+            onClose.run();
+            response.cancel(false);
+        }
     }
 
     private void complete() {
         try {
-            response.complete(fileResponse(recording.stop()));
+            Path file = recording.stop();
+            response.complete(asText ? textResponse(file) : fileResponse(file));
         } catch (Throwable e) {
             // The recorder may have run out of memory or disk space. The client must get a response in any case.
             onClose.run();
@@ -77,11 +84,22 @@ final class RunningRecording {
         }
     }
 
+    private Response textResponse(Path file) throws IOException {
+        Response text;
+        try {
+            text = Response.text(200, LeakReport.of(file));
+        } finally {
+            Files.deleteIfExists(file);
+        }
+        onClose.run();
+        return text;
+    }
+
     private StreamResponse fileResponse(Path file) throws Exception {
         try {
             return Response.stream(200, MEDIA_TYPE, new FileBody(file, onClose))
                     .withHeader("Content-Disposition", "attachment; filename=\"recording.jfr\"");
-        } catch (Exception e) {
+        } catch (Exception | Error e) {
             Files.deleteIfExists(file);
             throw e;
         }

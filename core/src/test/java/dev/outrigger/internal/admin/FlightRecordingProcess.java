@@ -13,7 +13,7 @@ final class FlightRecordingProcess {
     /** Writes both recordings to the directory in the first argument. */
     public static void main(String... arguments) throws Exception {
         Path directory = Path.of(arguments[0]);
-        try (FlightRecording ours = FlightRecording.start()) {
+        try (FlightRecording ours = FlightRecording.start(true)) {
             work();
             Files.move(ours.stop(), directory.resolve("ours.jfr"));
         }

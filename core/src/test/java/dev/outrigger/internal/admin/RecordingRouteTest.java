@@ -34,10 +34,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class RecordingRouteTest {
 
+    private static final String BUSY =
+            "A recording or a class histogram is being made already. Try again when it has ended.";
+
     private final ManualClock clock = new ManualClock();
     private final ManualScheduler loop = new ManualScheduler(clock);
     private final ManualExecutor lane = new ManualExecutor();
-    private final Route route = RecordingRoute.of(lane, loop);
+    private final ProfilingPermit permit = new ProfilingPermit();
+    private final Route route = RecordingRoute.of(lane, loop, permit);
     private final List<Path> before = files();
 
     @AfterEach
@@ -89,9 +93,9 @@ final class RecordingRouteTest {
     @Test
     void onlyOneRecordingExistsUntilItsFileIsDeleted() throws Exception {
         AsyncResponse first = record(10);
-        assertRejected(409, "A recording is being made already. Try again when it has ended.", "{\"seconds\":10}");
+        assertRejected(409, BUSY, "{\"seconds\":10}");
         StreamResponse answer = (StreamResponse) advance(first, 10).orElseThrow();
-        assertRejected(409, "A recording is being made already. Try again when it has ended.", "{\"seconds\":10}");
+        assertRejected(409, BUSY, "{\"seconds\":10}");
         answer.body().close();
         AsyncResponse second = record(1);
         ((StreamResponse) advance(second, 1).orElseThrow()).body().close();
