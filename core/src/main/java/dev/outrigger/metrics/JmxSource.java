@@ -53,6 +53,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A dynamic MBean, such as those of Kafka, is first asked which attributes it has, so that it is not asked for one that
  * is gone. That does not apply to model MBeans, or to those that declare their attributes as fixed.
  *
+ * <p>If one pattern gives over 10,000 series, the log {@code outrigger.metrics} warns once, and names their largest part.
+ * All of them are still served.
+ *
  * <p>A new attribute of an MBean appears within four scrapes. A new MBean can take equally long if another MBean, which
  * this source does not read, was removed since the previous scrape.
  */

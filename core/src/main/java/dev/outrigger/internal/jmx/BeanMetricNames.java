@@ -53,7 +53,7 @@ final class BeanMetricNames {
      *
      * @param help the domain and the path as JMX calls them
      */
-    record Family(String name, String help) {}
+    record Family(String name, String help, String attribute) {}
 
     /**
      * The labels of a series.
@@ -180,7 +180,9 @@ final class BeanMetricNames {
             name += "_2";
         }
         // Thousands of MBeans have the same attributes. The JVM shares the strings between threads, and frees them.
-        return new Family(name.intern(), (domain + " " + path.replace(SEPARATOR, '.')).intern());
+        String help = (domain + " " + path.replace(SEPARATOR, '.')).intern();
+        int end = path.indexOf(SEPARATOR);
+        return new Family(name.intern(), help, (end < 0 ? path : path.substring(0, end)).intern());
     }
 
     /** Forgets the paths and rows that were not asked for since the last call. */

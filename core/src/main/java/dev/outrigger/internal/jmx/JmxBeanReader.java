@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.management.Attribute;
 import javax.management.AttributeNotFoundException;
 import javax.management.InstanceNotFoundException;
@@ -58,7 +59,7 @@ public final class JmxBeanReader {
     }
 
     /** The samples and failures from reading an MBean. Immutable. Holds no reference to the objects that the MBean has returned. */
-    public static final class Numbers {
+    public static final class Numbers implements SeriesWarning.BeanSeries {
 
         final ObjectName bean;
         final List<Sample> samples;
@@ -70,6 +71,21 @@ public final class JmxBeanReader {
             this.bean = bean;
             this.samples = samples;
             this.losses = losses;
+        }
+
+        @Override
+        public ObjectName bean() {
+            return bean;
+        }
+
+        @Override
+        public int size() {
+            return samples.size();
+        }
+
+        @Override
+        public Stream<String> attributes() {
+            return samples.stream().map(sample -> sample.family().attribute());
         }
     }
 

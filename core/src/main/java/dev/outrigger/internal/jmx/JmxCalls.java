@@ -22,6 +22,7 @@ public final class JmxCalls extends SourceCalls<Numbers> {
     private final Supplier<MBeanServer> mbeanServer;
     private final JmxSelection selection;
     private final BeanChangeDetector query;
+    private final SeriesWarning warning = SeriesWarning.withoutRules();
 
     /** All MBeans of the last scrape, and those of them that are read. Used by one call at a time. */
     private Map<ObjectName, JmxBeanReader> known = Map.of();
@@ -47,6 +48,7 @@ public final class JmxCalls extends SourceCalls<Numbers> {
 
     @Override
     protected List<FamilyResult> families(List<Numbers> values) {
+        warning.check(selection.included(), values);
         JmxFamilies families = new JmxFamilies();
         values.forEach(families::add);
         return families.toList();

@@ -58,10 +58,18 @@ public final class JmxSelection {
         return names;
     }
 
+    List<ObjectName> included() {
+        return included;
+    }
+
     boolean reads(ObjectName bean) {
-        // Avoids apply() for the wildcard, because that call caches a map of the keys in each ObjectName.
-        return included.stream().anyMatch(pattern -> pattern.equals(ObjectName.WILDCARD) || pattern.apply(bean))
+        return included.stream().anyMatch(pattern -> matches(pattern, bean))
                 && excluded.stream().noneMatch(pattern -> pattern.apply(bean));
+    }
+
+    static boolean matches(ObjectName pattern, ObjectName bean) {
+        // Avoids apply() for the wildcard, because that call caches a map of the keys in each ObjectName.
+        return pattern.equals(ObjectName.WILDCARD) || pattern.apply(bean);
     }
 
     boolean excludesAttributesOf(ObjectName bean) {

@@ -70,7 +70,7 @@ final class RuleBeanReader {
     private volatile boolean unsettled;
 
     /** The series of an MBean in the order of its leaves. The reader reuses the same instance until the series change. */
-    static final class Layout {
+    static final class Layout implements SeriesWarning.BeanSeries {
 
         final ObjectName bean;
         final List<Series> series;
@@ -78,6 +78,23 @@ final class RuleBeanReader {
         private Layout(ObjectName bean, List<Series> series) {
             this.bean = bean;
             this.series = series;
+        }
+
+        @Override
+        public ObjectName bean() {
+            return bean;
+        }
+
+        @Override
+        public int size() {
+            return series.size();
+        }
+
+        @Override
+        public Stream<String> attributes() {
+            return series.stream()
+                    .map(Series::leaf)
+                    .map(leaf -> leaf.path().isEmpty() ? leaf.attribute() : leaf.path().get(0));
         }
     }
 

@@ -20,6 +20,7 @@ public final class RuleCalls extends SourceCalls<Part> {
     private final JmxSelection selection;
     private final Supplier<RuleSet> rules;
     private final RuleExplanationCalls explanations;
+    private final SeriesWarning warning = SeriesWarning.withRules();
 
     /** Written by the first call, of which only one runs at a time. */
     private volatile @Nullable RuleScrapeCache current;
@@ -63,6 +64,7 @@ public final class RuleCalls extends SourceCalls<Part> {
     @Override
     protected List<FamilyResult> families(List<Part> values) {
         if (!values.isEmpty() && values.get(0) instanceof Start start) {
+            warning.check(start.scrapes().patterns(), start.scrapes().layouts());
             return start.scrapes().end(start, values);
         }
         return List.copyOf(ExporterScrapeMetrics.of(0, System.nanoTime() - latestStartNanos, true));

@@ -97,6 +97,12 @@ final class RuleScrapeCache {
         return matched.get(rule.index()) == 1;
     }
 
+    /** Returns the patterns that find the MBeans: those of the rules, or else those of the source. */
+    List<ObjectName> patterns() {
+        List<ObjectName> included = rules.selection().included();
+        return included.isEmpty() ? selection.included() : included;
+    }
+
     /** Returns the latest series of each MBean that was read. */
     List<Layout> layouts() {
         return known.values().stream()
