@@ -3,6 +3,7 @@
 # An init container brings the agent. Build its image in netty-http/agent/target, and push it to your registry:
 #   printf 'FROM busybox\nCOPY outrigger-agent.jar /\n' | docker build --tag outrigger-agent --file - .
 # No port asks for a password. kubernetes.yaml shows tokens, a NetworkPolicy and a ServiceMonitor.
+# With tokens, OUTRIGGER_DIAGNOSTICS=true adds the routes that help to find a deadlock or a leak.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -49,6 +50,8 @@ spec:
           env:
             - name: KAFKA_OPTS
               value: -javaagent:/agent/outrigger-agent.jar=preset=kafka,address=0.0.0.0
+            - name: OUTRIGGER_RUN_DIRECTORY # The agent watches this volume's space. Kafka refuses a foreign directory among its logs.
+              value: /var/lib/kafka/data/outrigger
             - name: NAMESPACE
               valueFrom:
                 fieldRef:

@@ -2,6 +2,7 @@
 # An init container brings the agent. Build its image in netty-http/agent/target, and push it to your registry:
 #   printf 'FROM busybox\nCOPY outrigger-agent.jar /\n' | docker build --tag outrigger-agent --file - .
 # No port asks for a password. kubernetes.yaml shows tokens, a NetworkPolicy and a ServiceMonitor.
+# With tokens, OUTRIGGER_DIAGNOSTICS=true adds the routes that help to find a deadlock or a leak.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -47,6 +48,8 @@ spec:
           env:
             - name: SERVER_JVMFLAGS
               value: -javaagent:/agent/outrigger-agent.jar=preset=zookeeper,address=0.0.0.0
+            - name: OUTRIGGER_RUN_DIRECTORY # The agent watches this volume's space.
+              value: /data/outrigger
             - name: ZOO_MY_ID
               valueFrom:
                 fieldRef:

@@ -32,7 +32,8 @@ import org.slf4j.Logger;
  *   <li>Without {@code accessClassInPackage.com.sun.management.internal}, the {@code process_*} series of CPU time and
  *       file descriptors are missing.
  *   <li>Without {@code ManagementPermission "monitor"}, the series of thread states, deadlocks and native memory are
- *       missing.
+ *       missing, and so is the check for deadlocks.
+ *   <li>Without reading, writing and deleting in {@code run-directory}, no evidence is stored.
  *   <li>Without {@code shutdownHooks}, the node stays ready while the JVM shuts down.
  *   <li>Without {@code getStackTrace}, a check or an MBean that hangs is reported without its stack.
  * </ul>
@@ -48,11 +49,13 @@ final class Agent {
 
     private final Settings settings;
     private final boolean exporterArgument;
+    private final Optional<RunDirectory> runDirectory;
     private final CompletableFuture<OpsSidecar> sidecar = new CompletableFuture<>();
 
     Agent(Settings settings, boolean exporterArgument) {
         this.settings = settings;
         this.exporterArgument = exporterArgument;
+        this.runDirectory = AgentSettings.withRemedy(() -> RunDirectory.of(settings));
     }
 
     /** Checks the settings, and throws if one is wrong. The sidecar then starts beside the host, as soon as its port is free. */
@@ -170,8 +173,14 @@ final class Agent {
     }
 
     private void startUnlessPortInUse(OpsSidecarBuilder builder) {
+        runDirectory.ifPresent(directory -> ifPermitted(() -> directory.prepare(builder), "No evidence is stored"));
         try {
-            sidecar.complete(builder.start());
+            OpsSidecar started = builder.start();
+            try {
+                runDirectory.ifPresent(directory -> ifPermitted(directory::started, "Each end will count as a kill"));
+            } finally {
+                sidecar.complete(started);
+            }
         } catch (SidecarStartException e) {
             if (!(e.getCause() instanceof BindException)) {
                 throw e;

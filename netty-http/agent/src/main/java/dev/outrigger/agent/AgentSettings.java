@@ -16,13 +16,16 @@ import java.util.stream.Stream;
 /** Reads the settings of the agent from its four sources. The earlier wins: arguments, environment, file, preset. */
 final class AgentSettings {
 
-    /** The settings that the library does not have. */
+    /** The settings that the library does not have, and {@code diagnostics}, which the library then leaves to the agent. */
     static final List<String> NAMES = List.of(
             "preset",
             "config",
             "main-class",
             "node-id",
             "maintenance",
+            "diagnostics",
+            "jvm-checks",
+            "run-directory",
             "exporter-config",
             "exporter-names",
             "explain-rules",

@@ -51,6 +51,10 @@ final class ConfiguredExporter {
         return http.hasTls();
     }
 
+    boolean hasPassword() {
+        return http.hasPassword();
+    }
+
     /**
      * Adds the metrics, and sets up the listener.
      *

@@ -48,6 +48,11 @@ final class ConfiguredSidecar {
             }
         }
         ConfiguredChecks.addAll(settings, sidecar);
+        if (AgentSettings.choice(settings, "jvm-checks", "true", "false").equals("false")) {
+            sidecar.withoutJvmChecks();
+        }
+        ConfiguredDiagnostics.addTo(
+                sidecar, settings, exporter.isPresent() && exporter.get().hasPassword());
         if (AgentSettings.isTrue(settings, "maintenance")) {
             // The library refuses this too, but its error recommends Java methods, which the agent's users cannot call.
             if (settings.value(Setting.TOKEN_FILE).isEmpty()

@@ -113,6 +113,10 @@ final class ExporterHttp {
         return tls.isPresent();
     }
 
+    boolean hasPassword() {
+        return password.isPresent();
+    }
+
     /**
      * Sets TLS, the password and the routes. Call it after {@link OpsSidecarBuilder#settings}.
      *

@@ -118,6 +118,34 @@ class AgentJarIT {
     }
 
     @Test
+    void theNextProcessKnowsWhetherTheHostsShutdownHasFinished() throws IOException {
+        String options = "diagnostics=true,run-directory=" + directory.resolve("run");
+        try (Running host = start(options)) {
+            awaitAnswer("/admin/threads", 200, "outrigger-run-file");
+            awaitAnswer("/admin/evidence", 200, "[]");
+            step("serve");
+            step("return");
+            awaitAnswer("/ready", 503, "draining");
+            host.kill();
+            host.awaitEnd();
+            assertThat(host.output()).contains("log: OwnLogManager", "servers: []");
+        }
+        Files.delete(directory.resolve("return"));
+        try (Running host = start(options)) {
+            awaitAnswer("/api/v1/status", 200, "\"ended\":\"killed\"");
+            step("return");
+            await().untilAsserted(() -> assertThat(host.output()).contains("The process ends"));
+            step("end");
+            assertThat(host.awaitEnd()).isZero();
+        }
+        Files.delete(directory.resolve("return"));
+        try (Running host = start(options)) {
+            awaitAnswer("/api/v1/status", 200, "\"ended\":\"in_order\"");
+            assertThat(host.output()).doesNotContain("WARN");
+        }
+    }
+
+    @Test
     void aPatternWithoutMBeansIsLoggedOnceAndSoIsItsFirstMatch() throws IOException {
         try (Running host = start("mbeans=host:*;java.lang:type=Memory")) {
             awaitAnswer("/metrics", 200, "java_lang_thread_count");

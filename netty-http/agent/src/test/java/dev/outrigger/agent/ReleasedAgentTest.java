@@ -49,6 +49,9 @@ class ReleasedAgentTest {
             main-class a.Main any
             node-id n1
             maintenance true false
+            diagnostics true false
+            jvm-checks true false
+            run-directory run
             exporter-config YAML
             exporter-names 1.x 0.20
             explain-rules true false
