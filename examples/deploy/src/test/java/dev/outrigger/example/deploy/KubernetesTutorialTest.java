@@ -74,6 +74,8 @@ class KubernetesTutorialTest {
                 Running node = pod.start();
                 assertThat(probes()).map(pod::status).containsOnly(200);
                 assertThatMetricsNeedTheToken(pod);
+                assertThat(pod.get("/admin/threads", "operator.token")).contains("outrigger-run-file");
+                assertThat(pod.status("/admin/evidence")).isEqualTo(401);
                 shell.set("NODE", pod.url());
                 shell.set("no_proxy", "*");
                 shell.follow("7. Make a backup");

@@ -85,7 +85,8 @@ public final class Node implements AutoCloseable {
                 "backups",
                 NodeBackups.open(
                         options.backups(), version(), store, secrets, operatorSettings.andThen(backupSettings)));
-        OpsSidecar sidecar = sidecarCloser.register("sidecar", sidecar(observability, secrets, backups));
+        OpsSidecar sidecar = sidecarCloser.register(
+                "sidecar", sidecar(store.directory().path(), observability, secrets, backups));
         StoreTables tables = new StoreTables(store, backups::tableDropped);
         RespService service = service(store, tables, workers, observability.requestObserver());
         RespServer resp = closer.register(
@@ -132,12 +133,14 @@ public final class Node implements AutoCloseable {
         return password.map(known -> closer.register("secrets", NodeSecrets.open(data, known)));
     }
 
-    private OpsSidecar sidecar(Observability observability, Optional<Keystore> secrets, Backups backups) {
+    private OpsSidecar sidecar(Path data, Observability observability, Optional<Keystore> secrets, Backups backups) {
         InetSocketAddress address = options.listeners().ops();
         OpsSidecarBuilder builder = OpsSidecar.builder(NAME)
                 .version(version())
                 .listen(address.getHostString(), address.getPort())
                 .drainDelay(options.drainDelay())
+                .runFile(data.resolve("run"))
+                .enableDiagnostics() // before the settings, so that the operator can turn them off
                 .whenDrained(closer::close);
         options.access().applyTo(builder);
         builder.settings(options.settings());
@@ -147,12 +150,9 @@ public final class Node implements AutoCloseable {
             builder.insecureWrites();
         }
         sidecarSettings.accept(builder);
-        return builder.enable(OptionalRoute.ADMIN_THREADS)
-                .enable(OptionalRoute.ADMIN_TRANSITIONS)
-                .charts("kv_requests_total", "process_cpu_seconds_total")
+        return builder.charts("kv_requests_total", "process_cpu_seconds_total")
                 .enable(OptionalRoute.CLUSTER_LEAVE)
                 .enable(OptionalRoute.CLUSTER_DOWN)
-                .enable(OptionalRoute.ADMIN_JFR)
                 .enable(OptionalRoute.ADMIN_MAINTENANCE)
                 .install(backups)
                 .start();

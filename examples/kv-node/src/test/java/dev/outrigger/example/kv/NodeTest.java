@@ -19,6 +19,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -228,6 +229,24 @@ class NodeTest {
             assertThat(get(running, "/metrics", "Authorization", "Bearer secret")
                             .statusCode())
                     .isEqualTo(200);
+        }
+    }
+
+    @Test
+    void theNextProcessKnowsTheLastOneAndAnOperatorCanTurnTheDiagnosticRoutesOff() throws Exception {
+        try (Node node = new Node(options(Duration.ZERO))) {
+            RunningNode running = node.start();
+
+            assertThat(List.of("/admin/threads", "/admin/loggers", "/admin/evidence"))
+                    .allSatisfy(path -> assertThat(get(running, path).statusCode()).isEqualTo(200));
+        }
+        Settings off = Settings.fromEnvironment(Map.of("OUTRIGGER_DIAGNOSTICS", "false"));
+        try (Node node = new Node(Options.parse(off, "--port=0", "--ops-port=0", "--data=" + directory))) {
+            RunningNode running = node.start();
+
+            assertThat(get(running, "/api/v1/status").body()).contains("\"ended\":\"in_order\"");
+            assertThat(List.of("/admin/threads", "/admin/transitions", "/admin/jfr", "/admin/evidence"))
+                    .allSatisfy(path -> assertThat(get(running, path).statusCode()).isEqualTo(404));
         }
     }
 

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param peers how the nodes call each other's sidecars
  * @param backups the allowed locations of backups; by default the directory {@code backups} beside the data of the nodes
  * @param drainDelay how long a node continues to serve requests after it is told to stop
- * @param settings settings of backups that replace the options; those of the sidecar are ignored
+ * @param settings settings of backups that replace the options; of those of the sidecar, only {@code diagnostics} applies
  */
 public record Options(
         String clusterName,
@@ -92,6 +92,7 @@ public record Options(
               --help                print this text
 
             Variables such as OUTRIGGER_BACKUP_AT replace options of backups: see docs/reference/settings.md.
+            OUTRIGGER_DIAGNOSTICS=false turns the diagnostic routes off.
             """;
 
     /** The defaults. */

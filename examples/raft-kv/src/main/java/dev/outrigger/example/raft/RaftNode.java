@@ -18,8 +18,11 @@ import dev.outrigger.example.raft.tables.ClusterTables;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.netty.OpsSidecarBuilder;
 import dev.outrigger.ops.OptionalRoute;
+import dev.outrigger.settings.Setting;
+import dev.outrigger.settings.Settings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,7 +74,7 @@ final class RaftNode implements AutoCloseable {
         Observability observability =
                 closer.register("observability", new Observability(engine, self, workers, directory));
         Backups backups = closer.register("backups", NodeBackups.open(options, version(), engine, directory.path()));
-        sidecarCloser.register("sidecar", sidecar(observability, backups));
+        sidecarCloser.register("sidecar", sidecar(directory, observability, backups));
         RespServer resp = closer.register("RESP server", respServer(engine, directory, workers, observability));
         observability.setRespAddress(resp.address());
         engine.listen();
@@ -106,12 +109,14 @@ final class RaftNode implements AutoCloseable {
                 .build();
     }
 
-    private OpsSidecar sidecar(Observability observability, Backups backups) throws IOException {
+    private OpsSidecar sidecar(DataDirectory directory, Observability observability, Backups backups)
+            throws IOException {
         OpsSidecarBuilder builder = OpsSidecar.builder(NAME + "-" + self.id())
                 .version(version())
                 .listen(self.host(), self.opsPort())
                 .hostNames(self.host()) // under which the other members ask for their part of a backup
                 .drainDelay(options.drainDelay())
+                .runFile(directory.path().resolve("run"))
                 .whenDrained(closer::close);
         options.access().applyTo(builder);
         builder.peerCredentials(options.peers().toCredentials(options.access()));
@@ -121,10 +126,12 @@ final class RaftNode implements AutoCloseable {
         if (Options.allowsWriteRoutes(self, options.access())) {
             builder.enable(OptionalRoute.CLUSTER_LEAVE)
                     .enable(OptionalRoute.CLUSTER_DOWN)
-                    .enable(OptionalRoute.ADMIN_JFR)
+                    .enableDiagnostics()
                     .enable(OptionalRoute.ADMIN_MAINTENANCE)
                     .install(backups);
         }
+        // Last, so that the operator wins. The other settings of a sidecar, such as its port, do not fit several nodes.
+        options.settings().ifSet(Setting.DIAGNOSTICS, on -> builder.settings(Settings.of(Map.of("diagnostics", on))));
         if (options.backupsLackToken()) {
             LOG.warn(
                     "Backups will fail, since other machines reach the nodes without authentication. Add --token or --token-file");

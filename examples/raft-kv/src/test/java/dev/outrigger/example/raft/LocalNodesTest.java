@@ -1,16 +1,19 @@
 package dev.outrigger.example.raft;
 
 import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.outrigger.example.raft.store.Directories;
+import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.FreePorts;
 import dev.outrigger.testing.Http;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
@@ -73,6 +76,23 @@ class LocalNodesTest {
 
         try (LocalNodes nodes = new LocalNodes(options(both))) {
             assertThatThrownBy(start(nodes)::get).hasMessageContaining("Start it with --node n1 --join");
+        }
+    }
+
+    @Test
+    void anOperatorCanTurnTheDiagnosticRoutesOff() throws Exception {
+        String layout = layout(List.of("n1"));
+        Settings off = Settings.fromEnvironment(Map.of("OUTRIGGER_DIAGNOSTICS", "false"));
+
+        assertThat(statusOfThreads(options(layout))).isEqualTo(200);
+        assertThat(statusOfThreads(Options.parse(off, "--data=" + directory, "--cluster=" + layout)))
+                .isEqualTo(404);
+    }
+
+    private static int statusOfThreads(Options options) throws Exception {
+        try (LocalNodes nodes = new LocalNodes(options)) {
+            start(nodes).get();
+            return Http.status(options.localNodes().getFirst().opsPort(), "/admin/threads");
         }
     }
 
