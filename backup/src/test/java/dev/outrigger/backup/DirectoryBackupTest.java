@@ -459,6 +459,8 @@ class DirectoryBackupTest {
     void theRunFileAndASocketBesideTheStateAreNoData() throws Exception {
         state = data.resolve("ops");
         RunFile.open(state).close();
+        Files.createFile(state.resolve("outrigger-evidence-1-first.json"));
+        Files.createFile(state.resolve(".outrigger-evidence-1-last.json.tmp"));
         start(settings());
         assertThat(tablesOf(backUp("b1"))).containsExactly("orders completed");
 

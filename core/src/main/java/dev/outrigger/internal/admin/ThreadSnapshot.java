@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * The threads of the process at one moment. Deadlocked threads come first; then sorted by name. Immutable.
+ * The threads of the process at one moment. Deadlocked threads come first. Immutable.
  *
- * @param threads all threads except virtual ones
+ * @param threads never virtual ones
  */
 record ThreadSnapshot(List<Entry> threads) {
 
@@ -40,9 +40,14 @@ record ThreadSnapshot(List<Entry> threads) {
             boolean deadlocked,
             Optional<String> lock,
             OptionalLong lockOwner,
-            List<String> stack) {}
+            List<String> stack) {
 
-    /** Reads all threads. This pauses the process for a moment. */
+        Entry withStack(List<String> newStack) {
+            return new Entry(id, name, state, daemon, deadlocked, lock, lockOwner, newStack);
+        }
+    }
+
+    /** Reads all threads, and sorts them by name. This pauses the process for a moment. */
     static ThreadSnapshot take() {
         ThreadMXBean bean = ManagementFactory.getThreadMXBean();
         Set<Long> deadlocked = deadlocked(bean);
@@ -57,14 +62,14 @@ record ThreadSnapshot(List<Entry> threads) {
         return new ThreadSnapshot(List.copyOf(entries));
     }
 
-    private static Set<Long> deadlocked(ThreadMXBean bean) {
+    static Set<Long> deadlocked(ThreadMXBean bean) {
         long[] ids = bean.isSynchronizerUsageSupported()
                 ? bean.findDeadlockedThreads()
                 : bean.findMonitorDeadlockedThreads();
         return ids == null ? Set.of() : LongStream.of(ids).boxed().collect(Collectors.toUnmodifiableSet());
     }
 
-    private static Entry entry(ThreadInfo info, boolean deadlocked) {
+    static Entry entry(ThreadInfo info, boolean deadlocked) {
         return new Entry(
                 info.getThreadId(),
                 info.getThreadName(),

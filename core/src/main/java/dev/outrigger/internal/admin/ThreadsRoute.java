@@ -28,7 +28,7 @@ public final class ThreadsRoute {
 
     private static final String PLAIN = "text/plain";
 
-    private static final JsonSchema THREAD = JsonSchema.object()
+    static final JsonSchema THREAD = JsonSchema.object()
             .field("id", JsonSchema.integer())
             .field("name", JsonSchema.string())
             .field(
@@ -85,7 +85,7 @@ public final class ThreadsRoute {
         return response.withHeader("Vary", "Accept");
     }
 
-    private static boolean prefersText(List<String> accept) {
+    static boolean prefersText(List<String> accept) {
         List<QualityValue> ranges = QualityValue.parse(String.join(",", accept));
         AcceptMatch text = AcceptMatch.of(ranges, PLAIN);
         AcceptMatch json = AcceptMatch.of(ranges, Response.JSON);
@@ -97,7 +97,7 @@ public final class ThreadsRoute {
                 .objects("threads", snapshot.threads(), ThreadsRoute::write));
     }
 
-    private static void write(JsonWriter fields, ThreadSnapshot.Entry thread) {
+    static void write(JsonWriter fields, ThreadSnapshot.Entry thread) {
         fields.field("id", thread.id())
                 .field("name", thread.name())
                 .field("state", thread.state())
@@ -110,7 +110,7 @@ public final class ThreadsRoute {
                 .strings("stack", thread.stack());
     }
 
-    private static String text(ThreadSnapshot snapshot) {
+    static String text(ThreadSnapshot snapshot) {
         StringBuilder text = new StringBuilder()
                 .append(snapshot.threads().size())
                 .append(" threads, ")

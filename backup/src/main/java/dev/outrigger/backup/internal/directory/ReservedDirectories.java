@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The entries of the data directory that are never tables. A restore would replace what they hold. Safe for use by many threads. */
@@ -26,7 +27,8 @@ final class ReservedDirectories {
     static final String LOST_AND_FOUND = "lost+found";
 
     /** What the sidecar writes with {@code runFile}, often into the state directory. */
-    private static final Set<String> RUN_FILES = Set.of("outrigger-run.json", "outrigger-run.json.lock");
+    private static final Pattern RUN_FILES =
+            Pattern.compile("outrigger-run\\.json(\\.lock)?|\\.?outrigger-evidence-\\d+-\\w+\\.json(\\.tmp)?");
 
     private final Path root;
     private final Path realRoot;
@@ -97,7 +99,7 @@ final class ReservedDirectories {
             return directories.stream().anyMatch(directory -> directory.startsWith(target));
         }
         String name = String.valueOf(path.getFileName());
-        if (RUN_FILES.contains(name) || isSpecial(path)) {
+        if (RUN_FILES.matcher(name).matches() || isSpecial(path)) {
             return true;
         }
         return name.startsWith(".")
