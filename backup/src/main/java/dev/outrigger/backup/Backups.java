@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupOwnership;
 import dev.outrigger.backup.internal.context.FindingSource;
 import dev.outrigger.backup.internal.format.manifest.HostProduct;
+import dev.outrigger.backup.internal.host.TableLayout;
 import dev.outrigger.backup.internal.job.BackupService;
 import dev.outrigger.backup.internal.job.BackupTask;
 import dev.outrigger.backup.internal.job.CleanupTask;
@@ -61,6 +62,7 @@ import dev.outrigger.backup.internal.operation.replacement.RestoreWait;
 import dev.outrigger.backup.internal.repository.ObjectStoreFactory;
 import dev.outrigger.backup.internal.repository.retention.ConfiguredPolicies;
 import dev.outrigger.backup.internal.store.AllowedLocations;
+import dev.outrigger.backup.internal.store.FileLocation;
 import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.spi.BackupSource;
 import dev.outrigger.backup.spi.RestoreTarget;
@@ -154,6 +156,9 @@ public final class Backups implements Extension, AutoCloseable {
     private final ConfiguredPolicies policies;
     private final Set<Location> roots;
 
+    /** The local directories that the engine or the jobs write to. */
+    private final List<Path> writtenDirectories;
+
     /** The locations of the policies, or the roots if there is no policy. */
     private final List<Location> usualLocations;
 
@@ -185,6 +190,7 @@ public final class Backups implements Extension, AutoCloseable {
         this.waitingBackups = new WaitingBackupSnapshots(settings.target, settings.nanoTime::getAsLong);
         this.policies = settings.policies;
         this.roots = Set.copyOf(settings.roots);
+        this.writtenDirectories = writtenDirectories(settings);
         this.usualLocations = policies.locations().isEmpty() ? List.copyOf(settings.roots) : policies.locations();
         this.schedules = new ScheduleTable(
                 settings.stateDirectory, jobStores.migration().schedules(), policies, settings.clock, this::jobs);
@@ -227,6 +233,21 @@ public final class Backups implements Extension, AutoCloseable {
         this.waitGate = restoreWait.gate();
         services.replacement().watch(this::replacementChanged);
         closedTables.start();
+    }
+
+    private static List<Path> writtenDirectories(BackupsBuilder settings) {
+        List<Path> directories = new ArrayList<>(TableLayout.of(settings.source).dataDirectories());
+        directories.addAll(TableLayout.of(settings.target).dataDirectories());
+        directories.add(settings.stateDirectory);
+        // A location below a root may be a volume of its own.
+        List<Location> locations = new ArrayList<>(settings.policies.locations());
+        locations.addAll(settings.roots);
+        for (Location location : locations) {
+            if (location instanceof FileLocation file && !settings.isOnlyRead(location)) {
+                directories.add(file.directory());
+            }
+        }
+        return directories;
     }
 
     private static int hostWorkers(BackupsBuilder settings) {
@@ -404,6 +425,7 @@ public final class Backups implements Extension, AutoCloseable {
 
     private List<Route> routes(LibraryContext sidecar) {
         adminApi = new AdminApi(sidecar.adminPath(""));
+        writtenDirectories.forEach(sidecar::watchVolume);
         Runnable addThread = () -> sidecar.lane().addSpareThread();
         services.repositories().checks().relieve(addThread, () -> sidecar.lane().removeSpareThread());
         // This cannot wait for a start hook, because requests and the host's own hooks may run earlier.

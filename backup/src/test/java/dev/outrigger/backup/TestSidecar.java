@@ -30,6 +30,7 @@ import dev.outrigger.ops.SidecarContext;
 import dev.outrigger.settings.Settings;
 import dev.outrigger.testing.ManualClock;
 import dev.outrigger.testing.ManualTimers;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,6 +51,7 @@ final class TestSidecar implements Registrar, LibraryContext {
     final List<ReadinessGate> gates = new ArrayList<>();
     final List<MetricsSource> sources = new ArrayList<>();
     final Map<String, Supplier<String>> statusLines = new HashMap<>();
+    final List<Path> watchedVolumes = new ArrayList<>();
     final AtomicInteger spareThreads = new AtomicInteger();
     private final List<Function<? super SidecarContext, ? extends List<Route>>> routes = new ArrayList<>();
     private final List<StartHook> startHooks = new ArrayList<>();
@@ -80,6 +82,11 @@ final class TestSidecar implements Registrar, LibraryContext {
     @Override
     public BackupSettings backupSettings() {
         return new BackupSettings(settings);
+    }
+
+    @Override
+    public void watchVolume(Path path) {
+        watchedVolumes.add(path);
     }
 
     /** Starts the sidecar and the installed extension. */

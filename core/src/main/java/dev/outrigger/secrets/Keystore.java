@@ -86,6 +86,11 @@ public final class Keystore implements SecretStore, AutoCloseable {
         return new KeystoreBuilder(file, password);
     }
 
+    /** Returns the file of this keystore. */
+    public Path file() {
+        return file.path();
+    }
+
     void start() {
         refreshThread.start();
     }

@@ -14,6 +14,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class CallBatch implements Runnable {
 
     private final List<TimedCall<?>> calls = new ArrayList<>();
+
+    /** Has the executor of each call. */
+    private final List<Executor> executors = new ArrayList<>();
+
     private final AtomicInteger ended = new AtomicInteger();
     private final Runnable wake;
 
@@ -24,14 +28,15 @@ final class CallBatch implements Runnable {
         this.wake = wake;
     }
 
-    void add(TimedCall<?> call) {
+    void add(TimedCall<?> call, Executor executor) {
+        executors.add(executor);
         calls.add(call);
         expected += call.endsWith(this) ? 1 : 0;
     }
 
-    void submitTo(Executor executor) {
+    void submit() {
         for (int i = 0; i < calls.size(); i++) {
-            calls.get(i).submitTo(executor);
+            calls.get(i).submitTo(executors.get(i));
         }
     }
 

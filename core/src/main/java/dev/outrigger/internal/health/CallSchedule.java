@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the result of a call
  */
-abstract sealed class CallSchedule<T> permits ScheduledCheck, ShardPoller {
+abstract sealed class CallSchedule<T> permits ScheduledCheck, ShardPoller, ReadingSchedule {
 
     /** When a paused schedule has its next event. The end of the pause wakes the monitor earlier. */
     private static final long IDLE_NANOS = 60_000_000_000L;

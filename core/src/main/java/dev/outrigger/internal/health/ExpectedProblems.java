@@ -42,6 +42,9 @@ final class ExpectedProblems {
 
     ExpectedProblems(StartGrace startGrace, List<ScheduledCheck> checks) {
         this.startGrace = startGrace;
+        for (String name : JvmChecks.NAMES) {
+            neverExpected.add(CheckReport.REASON_PREFIX.concat(name));
+        }
         for (ScheduledCheck check : checks) {
             if (!check.needsEngine()) {
                 neverExpected.add(check.subject());

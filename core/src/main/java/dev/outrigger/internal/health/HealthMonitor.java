@@ -1,7 +1,5 @@
 package dev.outrigger.internal.health;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.outrigger.health.CheckOptions;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.Lifecycle;
@@ -45,7 +43,7 @@ public final class HealthMonitor implements AutoCloseable {
     private static final long MAX_WAIT = TimeUnit.MINUTES.toNanos(1);
 
     /** The longest wait between two ticks while calls run. JVM pauses are measured with this precision. */
-    private static final long MAX_WAIT_DURING_CALLS = TimeUnit.MILLISECONDS.toNanos(100);
+    static final long MAX_WAIT_DURING_CALLS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final long MIN_WAIT = TimeUnit.MILLISECONDS.toNanos(1);
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
@@ -53,7 +51,7 @@ public final class HealthMonitor implements AutoCloseable {
 
     private final PauseAwareClock clock;
     private final Executor executor;
-    private final Optional<DaemonThreadPool> ownExecutor;
+    private final DaemonThreadPool ownExecutor = DaemonThreadPool.unbounded("check");
     private final List<ScheduledCheck> checks = new ArrayList<>();
     private final HostCalls hostCalls;
     private final MonitoredGates gates;
@@ -68,7 +66,7 @@ public final class HealthMonitor implements AutoCloseable {
     private final ShutdownDeadline shutdown;
     private final TransitionLog log;
     private final ReportPublisher publisher = new ReportPublisher();
-    private final JvmChecks jvmChecks = new JvmChecks();
+    private final JvmChecks jvmChecks;
     private final Object lock = new Object();
 
     /** The shard poller and the checks of the report, followed by the background checks. Guarded by the lock. */
@@ -112,9 +110,8 @@ public final class HealthMonitor implements AutoCloseable {
 
     HealthMonitor(HealthMonitorBuilder builder, Collection<AddedCheck> added) {
         clock = new PauseAwareClock(builder.nanos, builder.wallClock);
-        DaemonThreadPool own = builder.executor == null ? DaemonThreadPool.unbounded("check") : null;
-        ownExecutor = Optional.ofNullable(own);
-        executor = own == null ? requireNonNull(builder.executor) : own;
+        executor = builder.executor == null ? ownExecutor : builder.executor;
+        jvmChecks = new JvmChecks(builder, clock, ownExecutor, wake);
         hostCalls = builder.pausesHostCalls
                 ? new HostCalls(clock::elapsedNanos, builder.livenessGrace, wake)
                 : HostCalls.NEVER_PAUSED;
@@ -170,6 +167,7 @@ public final class HealthMonitor implements AutoCloseable {
             startCalled = true;
             wakeAt = startedAt;
             startGrace.start();
+            jvmChecks.start();
             if (gates.isAnyClosed()) {
                 log.write(List.of(TransitionHistory.ofStart(report)), report);
             }
@@ -255,7 +253,7 @@ public final class HealthMonitor implements AutoCloseable {
 
     /**
      * Has each check of the report and the shard provider called once more, as soon as its running call has ended. The round never ends if
-     * the monitor closes or stalls before.
+     * the monitor closes or stalls before. It skips the {@link JvmChecks}.
      *
      * @throws IllegalStateException if the caller is a check or the shard provider
      */
@@ -391,7 +389,7 @@ public final class HealthMonitor implements AutoCloseable {
             wait = untilNextEvent(now);
             wakeAt = clock.elapsedNanos() + wait;
         }
-        batch.submitTo(executor);
+        batch.submit();
         return wait;
     }
 
@@ -407,6 +405,7 @@ public final class HealthMonitor implements AutoCloseable {
             // Background checks are not part of the report, so their changes do not publish one.
             changed |= schedules.get(i).advance(now) && i < reported();
         }
+        changed |= jvmChecks.advance(now);
         for (int i = 0; i < rounds.size(); i++) {
             changed |= rounds.get(i).advance(now);
         }
@@ -442,15 +441,17 @@ public final class HealthMonitor implements AutoCloseable {
         for (CallSchedule<?> schedule : schedules) {
             Optional<? extends TimedCall<?>> call = schedule.startIfDue(now, batch);
             if (call.isPresent()) {
-                batch.add(call.get());
+                batch.add(call.get(), executor);
             }
         }
+        jvmChecks.startDueCalls(now, batch);
         return batch;
     }
 
     private long untilNextEvent(long now) {
         long wait = unpublished || gates.isAnyClosed() ? REPUBLISH_INTERVAL : MAX_WAIT;
         wait = Math.min(wait, Math.min(hostCalls.untilChange(pause), startGrace.untilLimit()));
+        wait = Math.min(wait, jvmChecks.untilNextEvent(now));
         boolean running = false;
         for (CallSchedule<?> schedule : schedules) {
             wait = Math.min(wait, schedule.untilNextEvent(now));
@@ -509,6 +510,7 @@ public final class HealthMonitor implements AutoCloseable {
         for (ScheduledCheck check : checks) {
             checkReports.add(check.report(elapsed));
         }
+        jvmChecks.addReports(checkReports, elapsed);
         return new HealthReport(
                 heartbeat,
                 clock.instant(),
@@ -537,9 +539,7 @@ public final class HealthMonitor implements AutoCloseable {
     private void stopThreads() {
         thread.stop(CLOSE_TIMEOUT);
         try {
-            if (ownExecutor.isPresent()) {
-                ownExecutor.get().close(CLOSE_TIMEOUT);
-            }
+            ownExecutor.close(CLOSE_TIMEOUT);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

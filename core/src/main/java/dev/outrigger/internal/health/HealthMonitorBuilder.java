@@ -35,6 +35,9 @@ public final class HealthMonitorBuilder {
     boolean pausesHostCalls = true;
     boolean checksJvm;
 
+    /** Replaces this JVM and its disks in tests. */
+    RunningJvmChecks.@Nullable Sources jvmSources;
+
     @Nullable
     JobPauses pauses;
 
@@ -243,6 +246,11 @@ public final class HealthMonitorBuilder {
         Map<String, AddedCheck> all = new LinkedHashMap<>(checks);
         for (AddedCheck added : further) {
             add(all, added);
+        }
+        for (String name : JvmChecks.NAMES) {
+            if (checksJvm && all.containsKey(name)) {
+                throw nameTaken("checks", name);
+            }
         }
         return new HealthMonitor(this, all.values());
     }

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.event.Level;
 
 /** The last status changes, oldest first. Written while holding the lock of the monitor, read by any thread. */
@@ -67,8 +68,8 @@ final class TransitionHistory {
                     "",
                     ""));
         }
-        for (int i = 0; i < before.checks().size(); i++) {
-            addCheck(found, after, before.checks().get(i), after.checks().get(i));
+        for (int i = 0; i < after.checks().size(); i++) {
+            addCheck(found, before, after, i);
         }
         if (before.status() != after.status()) {
             found.add(ofHealth(after, before.status().label()));
@@ -178,9 +179,15 @@ final class TransitionHistory {
         return reasons;
     }
 
-    private static void addCheck(List<Transition> found, HealthReport report, CheckReport before, CheckReport after) {
-        if (before.status() != after.status()) {
-            found.add(ofCheck(report, before.status(), after));
+    private static void addCheck(List<Transition> found, HealthReport before, HealthReport after, int index) {
+        CheckReport check = after.checks().get(index);
+        // A check that joins the report later moves the others. Its arrival is no change unless it has a problem.
+        Optional<CheckReport> earlier = index < before.checks().size()
+                        && before.checks().get(index).name().equals(check.name())
+                ? Optional.of(before.checks().get(index))
+                : before.check(check.name());
+        if (earlier.isPresent() ? earlier.get().status() != check.status() : check.degrades()) {
+            found.add(ofCheck(after, earlier.isPresent() ? earlier.get().status() : CheckStatus.UNKNOWN, check));
         }
     }
 

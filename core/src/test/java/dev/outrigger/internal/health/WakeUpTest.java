@@ -63,9 +63,9 @@ class WakeUpTest {
     void onlyTheLastCallOfABatchWakesTheMonitor() {
         ManualExecutor executor = new ManualExecutor();
         CallBatch batch = new CallBatch(wakeUps::incrementAndGet);
-        batch.add(new TimedCall<>(HealthResult::healthy, clock, batch));
-        batch.add(new TimedCall<>(HealthResult::healthy, clock, batch));
-        batch.submitTo(executor);
+        batch.add(new TimedCall<>(HealthResult::healthy, clock, batch), executor);
+        batch.add(new TimedCall<>(HealthResult::healthy, clock, batch), executor);
+        batch.submit();
 
         executor.runNext();
         assertThat(wakeUps).hasValue(0);
@@ -77,9 +77,9 @@ class WakeUpTest {
     void aBatchDoesNotWaitForAPoll() {
         ManualExecutor executor = new ManualExecutor();
         CallBatch batch = new CallBatch(wakeUps::incrementAndGet);
-        batch.add(new TimedCall<>(HealthResult::healthy, clock, batch));
-        batch.add(poller.startIfDue(clock.activeNanos(), batch).orElseThrow());
-        batch.submitTo(executor);
+        batch.add(new TimedCall<>(HealthResult::healthy, clock, batch), executor);
+        batch.add(poller.startIfDue(clock.activeNanos(), batch).orElseThrow(), executor);
+        batch.submit();
 
         executor.runNext();
         assertThat(wakeUps).hasValue(1);

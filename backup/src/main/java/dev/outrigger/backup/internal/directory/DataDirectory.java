@@ -149,6 +149,11 @@ abstract sealed class DataDirectory implements TableLayout permits MultiTableDir
     }
 
     @Override
+    public List<Path> dataDirectories() {
+        return List.of(settings.root);
+    }
+
+    @Override
     public List<FilesAtStart> filesAtStart() {
         return List.of(startupScan);
     }

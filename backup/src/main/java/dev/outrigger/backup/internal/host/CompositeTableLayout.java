@@ -79,6 +79,15 @@ public final class CompositeTableLayout implements TableLayout {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the data directories that no node uses yet. */
+    @Override
+    public List<Path> dataDirectories() {
+        return all().stream()
+                .filter(layout -> layout.closedTables().stream().allMatch(ClosedTables::isUnused))
+                .flatMap(layout -> layout.dataDirectories().stream())
+                .toList();
+    }
+
     /** Returns the files at the start for each layout that no node uses yet. */
     @Override
     public List<FilesAtStart> filesAtStart() {

@@ -92,6 +92,11 @@ public interface TableLayout {
         return Set.of();
     }
 
+    /** Returns the data directories. Does not touch the disk. */
+    default List<Path> dataDirectories() {
+        return List.of();
+    }
+
     /** Returns what each data directory had at the start. */
     default List<FilesAtStart> filesAtStart() {
         return List.of();
