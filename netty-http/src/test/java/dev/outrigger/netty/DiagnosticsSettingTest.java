@@ -96,6 +96,15 @@ final class DiagnosticsSettingTest {
     }
 
     @Test
+    void theSettingDoesNotWarnIfTheHostHasEnabledThemAll() {
+        builder.enableDiagnostics().insecureWrites().settings(diagnostics("true")).listen("0.0.0.0", 0);
+        try (LogCapture log = LogCapture.of("outrigger.sidecar", Level.WARN)) {
+            assertThat(served()).isEqualTo(ROUTES);
+            assertThat(log.lines()).noneMatch(line -> line.contains(WARNING));
+        }
+    }
+
+    @Test
     void theOperatorTurnsOffWhatTheHostHasEnabled() {
         builder.enableDiagnostics().enable(OptionalRoute.ADMIN_MAINTENANCE).settings(diagnostics("false"));
         assertThat(served()).containsExactly("/admin/maintenance");
