@@ -39,6 +39,13 @@ final class ShardCounter implements ShardVisitor, NamedShardListener {
     }
 
     /**
+     * What the rules learn about the node beside its shards.
+     *
+     * @param recovered whether its {@link FirstRecovery} was over when the poll began
+     */
+    record Node(boolean single, boolean recovered) {}
+
+    /**
      * Counts the shards of the provider.
      *
      * @param previous the result of the last poll, whose total stands in for one that the provider does not know
@@ -48,6 +55,7 @@ final class ShardCounter implements ShardVisitor, NamedShardListener {
             ShardProvider provider,
             @Nullable ShardPollResult previous,
             ShardRules rules,
+            Node node,
             IsolatedObserver[] observers,
             RecoveryTracker recoveries,
             ReportFlaws flaws)
@@ -63,7 +71,7 @@ final class ShardCounter implements ShardVisitor, NamedShardListener {
         }
         ShardCounter counter = ShardReader.read(provider, flaws, () -> begin(rules.quickId(), observers, recoveries));
         if (counter.recovery != null) {
-            return counter.complete(counter.active, rules);
+            return counter.complete(counter.active, rules, node);
         }
         if (reported < 0 && lastTotal < 0 && counter.active == 0) {
             // A total of 0 would make a node ready that has lost all its shards.
@@ -76,16 +84,16 @@ final class ShardCounter implements ShardVisitor, NamedShardListener {
         } else if (reported < counter.active) {
             flaws.add(reported < 0 ? ReportFlaw.TOTAL_UNKNOWN : ReportFlaw.TOTAL_TOO_LOW, "the total " + reported);
         }
-        return counter.complete(reported < 0 ? lastTotal : reported, rules);
+        return counter.complete(reported < 0 ? lastTotal : reported, rules, node);
     }
 
-    private ShardPollResult complete(int total, ShardRules rules) {
-        ShardCounts counts = counts(total);
+    private ShardPollResult complete(int total, ShardRules rules, Node node) {
+        ShardRecovery recovering = recovery == null ? ShardRecovery.NONE : recovery.complete();
+        ShardCounts counts = counts(total, !node.recovered() && recovering.shards() > 0, node.single());
         for (IsolatedObserver observer : observers) {
             observer.complete(counts.total());
         }
         boolean named = recovery != null;
-        ShardRecovery recovering = recovery == null ? ShardRecovery.NONE : recovery.complete();
         boolean ready = rules.ready().holds(counts);
         if (rules.quick().isEmpty() && !named && quickStatus != null) {
             boolean allowTraffic = quickStatus != ShardStatus.UNAVAILABLE;
@@ -191,7 +199,8 @@ final class ShardCounter implements ShardVisitor, NamedShardListener {
         }
     }
 
-    private ShardCounts counts(int total) {
-        return new ShardCounts(Math.max(total, active), active, healthy, degraded, unavailable, leaderless);
+    private ShardCounts counts(int total, boolean firstRecovery, boolean singleNode) {
+        return new ShardCounts(
+                Math.max(total, active), active, healthy, degraded, unavailable, leaderless, firstRecovery, singleNode);
     }
 }

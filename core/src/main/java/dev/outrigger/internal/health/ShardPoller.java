@@ -43,6 +43,7 @@ final class ShardPoller extends CallSchedule<ShardPollResult> {
     private final FlawWarnings warnings;
     private final boolean singleNode;
     private final RecoveryTracker recoveries;
+    private final FirstRecovery firstRecovery = new FirstRecovery();
     private final Runnable wake;
 
     /** Set by threads of the host, cleared by the monitor thread. */
@@ -108,16 +109,26 @@ final class ShardPoller extends CallSchedule<ShardPollResult> {
     void onPause(Optional<CallPause> before, long pausedNanos) {
         if (before.filter(CallPause::isOutage).isPresent()
                 && pause().filter(CallPause::isOutage).isEmpty()) {
-            engineStarted();
+            discardEarlierPolls();
         }
         excusedNanos += pausedNanos;
     }
 
-    /**
-     * Notes that the gates of the node have first opened, or that an outage has ended. An earlier list may lack shards or describe other data, so
-     * it must not make the node ready.
-     */
+    /** Notes that the gates of the node have first opened. Called once. */
     void engineStarted() {
+        firstRecovery.start();
+        discardEarlierPolls();
+    }
+
+    /** Takes the gates of each report, before {@link #report()} is called for it. */
+    void followGates(List<GateReport> gates) {
+        if (firstRecovery.followGates(gates)) {
+            discardEarlierPolls();
+        }
+    }
+
+    /** A list from before the start of the engine may lack shards or describe other data, so it must not make the node ready. */
+    private void discardEarlierPolls() {
         callsBeforeStart = calls();
         forgetStates();
     }
@@ -141,7 +152,8 @@ final class ShardPoller extends CallSchedule<ShardPollResult> {
     @Override
     Callable<ShardPollResult> newCall() {
         ShardPollResult previous = lastResult;
-        return () -> poll(previous);
+        ShardCounter.Node node = new ShardCounter.Node(singleNode, firstRecovery.isOver());
+        return () -> poll(previous, node);
     }
 
     /** A poll is no part of the batch, since most of them need not wake the monitor. */
@@ -219,13 +231,13 @@ final class ShardPoller extends CallSchedule<ShardPollResult> {
     }
 
     /** Runs on a check thread, since {@code onChange} may hang or throw too. */
-    private ShardPollResult poll(@Nullable ShardPollResult previous) throws Exception {
+    private ShardPollResult poll(@Nullable ShardPollResult previous, ShardCounter.Node node) throws Exception {
         ReportFlaws flaws = new ReportFlaws();
         if (!subscribed) {
             subscribe(flaws);
         }
         ShardPollResult result = ShardCounter.poll(
-                provider, previous, rules, observers.toArray(new IsolatedObserver[0]), recoveries, flaws);
+                provider, previous, rules, node, observers.toArray(new IsolatedObserver[0]), recoveries, flaws);
         warnings.update(ReportFlaw.Source.SHARDS, flaws);
         unchanged = previous != null && result.isSameAs(previous);
         return result;
@@ -264,6 +276,7 @@ final class ShardPoller extends CallSchedule<ShardPollResult> {
                 forgetStates();
             } else if (inTime) {
                 fault = null;
+                firstRecovery.observe(lastResult.recovery());
             }
         } else {
             changed = true;

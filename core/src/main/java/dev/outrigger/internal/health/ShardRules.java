@@ -10,7 +10,12 @@ import java.util.Optional;
  * @param quickId the shard that decides {@code /health/quick}, unless a rule does. If no shard is open, or the shards are named, {@code ready} decides
  * @param quick decides {@code /health/quick} in place of one shard
  */
-record ShardRules(ShardRule ready, int quickId, Optional<ShardRule> quick) {
+public record ShardRules(ShardRule ready, int quickId, Optional<ShardRule> quick) {
+
+    /** Returns the rule of a node whose host has set none. In a cluster, an empty node is normal. */
+    public static ShardRule byDefault(boolean singleNode) {
+        return singleNode ? ShardRule.oneAvailable() : ShardRule.anyAvailable();
+    }
 
     boolean failedProviderFailsReady() {
         return failsWithProvider(ready);

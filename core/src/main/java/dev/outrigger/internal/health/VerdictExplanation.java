@@ -178,7 +178,9 @@ public record VerdictExplanation(String message, Optional<String> action, Option
         if (shards.recovery().isStalled()) {
             return BuiltInProblem.RECOVERY_STALLED;
         }
-        if (shards.isOnlyRecovering()) {
+        // If a probe waits for the recovery, that matters more than shards that are degraded but serve.
+        boolean failsProbe = !shards.ruleHolds() || !shards.allowTraffic();
+        if (shards.isOnlyRecovering() || (failsProbe && shards.areAllUnavailableRecovering())) {
             return BuiltInProblem.SHARDS_RECOVERING;
         }
         return counts.allHealthy() ? BuiltInProblem.SHARDS : BuiltInProblem.SHARDS_DEGRADED;
