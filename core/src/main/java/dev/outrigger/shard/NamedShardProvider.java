@@ -3,18 +3,24 @@ package dev.outrigger.shard;
 import static dev.outrigger.shard.ShardVisitor.UNKNOWN;
 
 import dev.outrigger.internal.health.NamedShardListener;
+import dev.outrigger.internal.health.ShardCensus;
 import dev.outrigger.internal.health.ShardFacts;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** The provider of {@link ShardProvider#named}. Safe for use by any thread. */
 final class NamedShardProvider implements ShardProvider {
 
     private final Callable<? extends Collection<NamedShard>> host;
+    private final @Nullable Callable<Integer> statedTotal;
     private final ShardNumbering numbering = new ShardNumbering();
 
-    NamedShardProvider(Callable<? extends Collection<NamedShard>> host) {
+    NamedShardProvider(Callable<? extends Collection<NamedShard>> host, @Nullable Callable<Integer> statedTotal) {
         this.host = host;
+        this.statedTotal = statedTotal;
     }
 
     @Override
@@ -27,6 +33,9 @@ final class NamedShardProvider implements ShardProvider {
     public void visitShards(ShardVisitor visitor) throws Exception {
         ShardNumbering.Numbered shards = numbering.read(host);
         NamedShardListener listener = begin(visitor);
+        if (statedTotal != null) {
+            listener.census(new ShardCensus(statedTotal, presentNames(shards)));
+        }
         if (shards.hasNull() && !visitor.shard(-1, "", null, null, UNKNOWN, UNKNOWN, UNKNOWN)) {
             return;
         }
@@ -56,6 +65,18 @@ final class NamedShardProvider implements ShardProvider {
         NamedShardListener listener = visitor instanceof NamedShardListener own ? own : new NamedShardListener() {};
         listener.beginNamedShards();
         return listener;
+    }
+
+    /** A recovering shard is not lost, and has an alert of its own for the case that it stalls. */
+    private static List<String> presentNames(ShardNumbering.Numbered shards) {
+        List<String> names = new ArrayList<>(shards.size());
+        shards.forEach((id, shownName, shard) -> {
+            if (localState(shard) != ReplicaState.OFFLINE) {
+                names.add(shard.name);
+            }
+            return true;
+        });
+        return names;
     }
 
     private static ReplicaState localState(NamedShard shard) {

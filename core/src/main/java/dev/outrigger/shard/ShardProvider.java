@@ -91,8 +91,8 @@ public interface ShardProvider {
      * }</pre>
      *
      * <p>The total is the number of listed shards, so a node without shards is ready. The sidecar cannot notice that a
-     * shard is missing: keep a lost shard in the list, as unavailable. The shard rule decides {@code /health/quick} too,
-     * unless there is a quick rule.
+     * shard is missing: keep a lost shard in the list, as unavailable, or {@linkplain #named(Callable, Callable) state
+     * the total}. The shard rule decides {@code /health/quick} too, unless there is a quick rule.
      *
      * <p>The sidecar gives each name an id, which it keeps while the shard is listed. The id means nothing on another
      * node or after a restart, so members never compare it. Of two entries with the same name, the worse one counts. A
@@ -102,7 +102,32 @@ public interface ShardProvider {
      *     calls may overlap, so return a new or a thread-safe collection. It may throw if the shards are not known now
      */
     static ShardProvider named(Callable<? extends Collection<NamedShard>> localShards) {
-        return new NamedShardProvider(requireNonNull(localShards, "localShards"));
+        return new NamedShardProvider(requireNonNull(localShards, "localShards"), null);
+    }
+
+    /**
+     * Returns a provider of {@linkplain #named(Callable) named shards} that also states how many the cluster should
+     * have, so that the members can count the missing ones.
+     *
+     * <pre>{@code
+     * ShardProvider.named(() -> 1024, () -> engine.partitions().stream().map(p -> NamedShard.of(p.name())).toList())
+     * }</pre>
+     *
+     * <p>A shard is missing if it neither serves requests nor recovers on any member that answers. All members must
+     * state the total, and give a shard the same name. Its replicas then count once. Nothing is counted while the
+     * members have more names than the total, or one of them has over 32,768.
+     *
+     * <p>The stated total affects no probe, and no node without a cluster asks for it. {@link #totalShards()} and
+     * {@link ShardCounts#total()} remain the number of listed shards.
+     *
+     * @param totalShards returns the number of shards in the whole cluster, without their replicas, from 0 to
+     *     1,000,000. The sidecar calls it once a second on a thread of its own. While it hangs, throws or returns
+     *     another value, the last usable one stands in, and {@code /health} has a warning
+     * @param localShards returns the shards on this node, as for {@link #named(Callable)}
+     */
+    static ShardProvider named(Callable<Integer> totalShards, Callable<? extends Collection<NamedShard>> localShards) {
+        return new NamedShardProvider(
+                requireNonNull(localShards, "localShards"), requireNonNull(totalShards, "totalShards"));
     }
 
     /**

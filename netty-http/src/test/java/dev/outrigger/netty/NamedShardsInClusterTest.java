@@ -11,11 +11,16 @@ import dev.outrigger.ops.OptionalRoute;
 import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.NamedShard;
 import dev.outrigger.shard.ShardProvider;
+import dev.outrigger.shard.ShardRule;
 import dev.outrigger.shard.ShardState;
 import dev.outrigger.shard.ShardStatus;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What complete sidecars say about restarts and about each other if their shards are named. */
@@ -136,6 +141,75 @@ class NamedShardsInClusterTest {
                 awaitText(sidecar, SAFETY, "\"offline\":[0]", "\"shard_names\":{\"0\":\"cart-7\"}");
                 awaitText(sidecar, "/metrics", "\noutrigger_restart_safe 0\n");
             }
+        }
+    }
+
+    @Test
+    void aMemberThatWaitsForItsRecoverySaysSoAndHoldsTheRestartOfOthers() throws InterruptedException {
+        AtomicReference<NamedShard> moving = new AtomicReference<>(NamedShard.of("b").recovering(1, 4));
+        try (OpsSidecar peer = start(node().shards(ShardProvider.named(() -> List.of(MOVABLE, moving.get())))
+                .shardRule(ShardRule.afterRecovery())
+                .cluster(new FakeCluster()))) {
+            for (String path : List.of("/ready", "/?verbose")) {
+                assertThat(get(peer, path).body()).contains("1 of 2 here recovering", "Wait until the recovery");
+            }
+            assertThat(statusCode(peer, "/startup")).isEqualTo(200);
+            assertThat(get(peer, SAFETY).body()).contains("\"recovered_percent\":50.0");
+            cluster.others(member(peer));
+            try (OpsSidecar sidecar = start(node(MOVABLE).cluster(cluster))) {
+                awaitText(sidecar, SAFETY, "\"members_not_ready\":[\"b:1\"]");
+
+                moving.set(NamedShard.of("b"));
+                peer.runChecks();
+                assertThat(peer.isReady()).isTrue();
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aStatedTotalShowsTheShardsThatNoMemberHas() throws InterruptedException {
+        ShardProvider first = ShardProvider.named(() -> 5, () -> List.of(MOVABLE, NamedShard.of("a")));
+        ShardProvider second = ShardProvider.named(() -> 5, () -> List.of(MOVABLE, NamedShard.of("b")));
+        try (OpsSidecar peer = start(node().shards(second).cluster(new FakeCluster()))) {
+            cluster.others(member(peer));
+            try (OpsSidecar sidecar = start(node().shards(first).cluster(cluster))) {
+                awaitText(sidecar, "/metrics", "\noutrigger_cluster_missing_shards 2\n");
+
+                awaitText(
+                        sidecar,
+                        "/api/v1/status",
+                        "\"missing_shards\":{\"count\":2,\"ids\":[]}",
+                        "No member serves 2 shards");
+                for (String probe : List.of("/ready", "/livez", "/health/quick")) {
+                    assertThat(statusCode(sidecar, probe)).isEqualTo(200);
+                }
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aTotalThatHangsCostsOnlyTheCountOfMissingShards() throws InterruptedException {
+        CountDownLatch release = new CountDownLatch(1);
+        Callable<Integer> hangs = () -> {
+            release.await();
+            return 1;
+        };
+        ShardProvider shards = ShardProvider.named(hangs, () -> List.of(MOVABLE));
+        cluster.others();
+        try (OpsSidecar sidecar = start(node().shards(shards).singleNode(false).cluster(cluster))) {
+            try {
+                awaitText(sidecar, "/health", "the total of the cluster is not known", "\"status\":\"healthy\"");
+                sidecar.runChecks();
+                assertThat(sidecar.isReady()).isTrue();
+                assertThat(get(sidecar, "/metrics").body())
+                        .contains("\noutrigger_shard_refresh_failures_total 0\n")
+                        .doesNotContain("\noutrigger_cluster_missing_shards ");
+            } finally {
+                release.countDown();
+            }
+            awaitText(sidecar, "/metrics", "\noutrigger_cluster_missing_shards 0\n");
         }
     }
 

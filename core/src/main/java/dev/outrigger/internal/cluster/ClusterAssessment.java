@@ -23,6 +23,9 @@ final class ClusterAssessment {
     /** The addresses of the peers that are away: they do not answer, or the host reports them as unreachable or gone. */
     private final Set<String> away = new HashSet<>();
 
+    /** Those of them that have no sidecar that answers, so that they count as serving no shard. */
+    private final Set<String> silent = new HashSet<>();
+
     private final Map<Integer, String> names = new TreeMap<>();
     private int members;
     private ShardIdSet available = ShardIdSet.NONE;
@@ -49,6 +52,7 @@ final class ClusterAssessment {
         complete &= isAway;
         if (isAway) { // Otherwise the member counts as healthy, since nobody can ask it.
             away.add(address);
+            silent.add(address);
             problems.add(new MemberHealth(
                     address, status, true, OverallStatus.UNKNOWN, status.label(), Optional.empty(), Optional.empty()));
         }
@@ -70,6 +74,8 @@ final class ClusterAssessment {
             Optional<ShardSummary> told = current.flatMap(MemberSummary::shards);
             complete &= told.isPresent();
             claimed = claimed.plus(told.map(ShardSummary::available).orElse(ShardIdSet.NONE));
+        } else {
+            silent.add(address);
         }
         Optional<ShardSummary> shards = peer.summary().filter(last -> isAway).flatMap(MemberSummary::shards);
         shards.ifPresent(known -> {
@@ -118,6 +124,26 @@ final class ClusterAssessment {
         ShardIdSet served = available.plus(claimed);
         // The host may use other ids.
         return served.minus(all).isEmpty() ? Optional.of(all.minus(served)) : Optional.empty();
+    }
+
+    /** Returns the named shards that serve requests or recover on a member that answers. Empty in the same cases as {@link #missing}. */
+    Optional<ShardNameSet> presentNames(boolean expectsOthers) {
+        if (members == 1 && !expectsOthers) {
+            return Optional.empty();
+        }
+        List<ShardNameSet> told = new ArrayList<>();
+        for (MemberRow row : rows) {
+            Optional<ShardNameSet> present = row.namedShards().flatMap(MemberDetails.NamedCounts::present);
+            boolean hasNoShards = row.summary()
+                    .flatMap(MemberSummary::shards)
+                    .filter(shards -> shards.open().isEmpty())
+                    .isPresent();
+            if (present.isEmpty() && !hasNoShards && !silent.contains(row.address())) {
+                return Optional.empty();
+            }
+            present.filter(any -> row.answers()).ifPresent(told::add);
+        }
+        return Optional.of(ShardNameSet.union(told));
     }
 
     /** Returns the addresses of the members that are away, without this node. */

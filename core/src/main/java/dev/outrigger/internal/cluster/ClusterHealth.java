@@ -17,7 +17,8 @@ import java.util.function.Function;
  *
  * @param self the address of this node
  * @param problems the members that are not healthy, this one included; those that are away first, by address, then the worst
- * @param missing the shards that are available on none of the members that answer
+ * @param missing the shards that are available on none of the members that answer. Of named shards only the number is known, so their
+ *     ids mean nothing
  * @param reduced the shards that were open on a member that is away, and are available on another one
  * @param names the names of shards by id, as far as they are known
  * @param rows all members, by address

@@ -8,6 +8,7 @@ import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -49,6 +50,9 @@ public final class ClusterHealthCheck implements HealthCheck {
 
     /** Used by the check's thread only. */
     private long suspectedSince;
+
+    /** The named shards that were present at any time since {@link #suspectedSince}. Used by the check's thread only. */
+    private ShardNameSet seen = ShardNameSet.NONE;
 
     /** The time at which each absent member went away. Used by the check's thread only. */
     private final Map<String, Long> awaySince = new HashMap<>();
@@ -106,11 +110,40 @@ public final class ClusterHealthCheck implements HealthCheck {
                 assessment.addPeer(other, member.status(), Optional.ofNullable(peers.get(other)));
             }
         }
+        Optional<ShardIdSet> unseen = ownSummary
+                .details()
+                .flatMap(MemberDetails::named)
+                .flatMap(MemberDetails.NamedCounts::total)
+                .map(total -> findNamed(assessment, total))
+                .orElseGet(() -> findNumbered(assessment, ownSummary));
+        missingCount = unseen.filter(now -> now.isEmpty() || !missing.isEmpty()).map(now -> missing.count());
+        return assessment.result(address, missing, newlyAway(assessment.away()));
+    }
+
+    private Optional<ShardIdSet> findNumbered(ClusterAssessment assessment, MemberSummary ownSummary) {
         Optional<ShardIdSet> unseen =
                 assessment.missing(ownSummary.shards().map(ShardSummary::total), expectsOthers.getAsBoolean());
         updateMissing(unseen.orElse(ShardIdSet.NONE));
-        missingCount = unseen.filter(now -> now.isEmpty() || !missing.isEmpty()).map(now -> missing.count());
-        return assessment.result(address, missing, newlyAway(assessment.away()));
+        return unseen;
+    }
+
+    /**
+     * Returns as many ids as named shards are unseen. Nobody knows their names, so a shard ceases to be suspected by adding to {@link #seen}.
+     * The number alone would not do: in a rebalance, one shard after the other is briefly on no member.
+     */
+    private Optional<ShardIdSet> findNamed(ClusterAssessment assessment, int total) {
+        Optional<ShardNameSet> present =
+                assessment.presentNames(expectsOthers.getAsBoolean()).filter(names -> names.count() <= total);
+        ShardNameSet now = present.orElse(ShardNameSet.NONE);
+        if (!suspected.isEmpty()) {
+            seen = ShardNameSet.union(List.of(seen, now));
+            suspected = suspected.and(ShardIdSet.below(Math.max(0, total - seen.count())));
+        }
+        Optional<ShardIdSet> unseen = present.map(names -> ShardIdSet.below(total - names.count()));
+        if (updateMissing(unseen.orElse(ShardIdSet.NONE))) {
+            seen = now;
+        }
+        return unseen;
     }
 
     private Set<String> newlyAway(Set<String> away) {
@@ -126,17 +159,19 @@ public final class ClusterHealthCheck implements HealthCheck {
         return newlyAway;
     }
 
-    private void updateMissing(ShardIdSet now) {
+    /** Returns whether {@link #suspectedSince} has moved to the present. */
+    private boolean updateMissing(ShardIdSet now) {
         long time = nanoTime.getAsLong();
         suspected = suspected.and(now);
         missing = missing.and(now);
-        if (suspected.isEmpty()) {
-            suspected = now;
-            suspectedSince = time;
-        } else if (time - suspectedSince >= MISSING_NANOS) {
+        if (!suspected.isEmpty()) {
+            if (time - suspectedSince < MISSING_NANOS) {
+                return false;
+            }
             missing = suspected;
-            suspected = now;
-            suspectedSince = time;
         }
+        suspected = now;
+        suspectedSince = time;
+        return true;
     }
 }

@@ -3,6 +3,7 @@ package dev.outrigger.internal.cluster;
 import dev.outrigger.internal.health.HealthMonitor;
 import dev.outrigger.internal.health.HealthReport;
 import dev.outrigger.internal.health.NamedShardListener;
+import dev.outrigger.internal.health.ShardCensus;
 import dev.outrigger.internal.health.ShardNameCheck;
 import dev.outrigger.internal.health.ShardObserver;
 import dev.outrigger.shard.Leadership;
@@ -23,12 +24,14 @@ public final class LocalShardObserver implements ShardObserver {
     /** What a summary has to spare for the ids of the shards that this node leads: enough for every second one of 10,000. */
     private static final int MAX_LED_LENGTH = 32 * 1024;
 
-    private final Runnable onUpdate;
+    private final HealthMonitor monitor;
+    private final StatedShardTotal statedTotal;
 
     private volatile @Nullable Polled latest;
 
-    private LocalShardObserver(Runnable onUpdate) {
-        this.onUpdate = onUpdate;
+    private LocalShardObserver(HealthMonitor monitor) {
+        this.monitor = monitor;
+        this.statedTotal = new StatedShardTotal(monitor);
     }
 
     private record Polled(
@@ -36,7 +39,7 @@ public final class LocalShardObserver implements ShardObserver {
 
     /** Returns the shards that a monitor polls. Each poll leads to a report, with which the summary for other members is renewed. */
     public static LocalShardObserver of(HealthMonitor monitor) {
-        LocalShardObserver shards = new LocalShardObserver(monitor::requestReport);
+        LocalShardObserver shards = new LocalShardObserver(monitor);
         if (monitor.shardProvider().isEmpty()) {
             shards.beginVisit().complete(0);
         }
@@ -52,10 +55,13 @@ public final class LocalShardObserver implements ShardObserver {
     /** Returns the shards; empty if they are not known, named or too many, or if the report no longer counts their states. */
     public Optional<ShardSummary> latest(HealthReport report) {
         Polled visit = latest;
-        boolean counts = report.shards().counts().isPresent()
+        return visit != null && statesCount(report) ? visit.shards() : Optional.empty();
+    }
+
+    private static boolean statesCount(HealthReport report) {
+        return report.shards().counts().isPresent()
                 && !report.shards().expired()
                 && report.outageBy().isEmpty();
-        return visit != null && counts ? visit.shards() : Optional.empty();
     }
 
     /** Returns how many shards this node led at the last visit. */
@@ -70,13 +76,15 @@ public final class LocalShardObserver implements ShardObserver {
         return visit == null || latest(report).isEmpty() ? ShardIdSet.NONE : visit.led();
     }
 
-    /** Returns the numbers of the shards at the last visit, if they are named. */
-    public Optional<MemberDetails.NamedCounts> named() {
+    /** Returns the numbers of the shards at the last visit, if they are named. Their names are left out if the report no longer counts their states. */
+    public Optional<MemberDetails.NamedCounts> named(HealthReport report) {
         Polled visit = latest;
-        return visit == null ? Optional.empty() : visit.named();
+        return visit == null
+                ? Optional.empty()
+                : visit.named().map(counts -> statesCount(report) ? counts : counts.withoutNames());
     }
 
-    /** Collects the ids of one visit. Named shards are only counted, so that no member of any version can compare their ids. */
+    /** Collects the ids of one visit. The ids of named shards are left out, so that no member of any version can compare them. */
     private final class Collector implements Visit, NamedShardListener {
 
         private final BitSet open = new BitSet();
@@ -91,10 +99,16 @@ public final class LocalShardObserver implements ShardObserver {
         private int namedImpaired;
         private int namedUnavailable;
         private int namedLed;
+        private Optional<ShardCensus> census = Optional.empty();
 
         @Override
         public void beginNamedShards() {
             named = true;
+        }
+
+        @Override
+        public void census(ShardCensus told) {
+            census = Optional.of(told);
         }
 
         @Override
@@ -136,12 +150,18 @@ public final class LocalShardObserver implements ShardObserver {
         @Override
         public void complete(int totalShards) {
             latest = named ? counted(totalShards) : withIds(totalShards);
-            onUpdate.run();
+            monitor.requestReport();
         }
 
         private Polled counted(int totalShards) {
-            MemberDetails.NamedCounts counts =
-                    new MemberDetails.NamedCounts(totalShards, namedImpaired, namedUnavailable);
+            MemberDetails.NamedCounts counts = new MemberDetails.NamedCounts(
+                    totalShards,
+                    namedImpaired,
+                    namedUnavailable,
+                    census.flatMap(statedTotal::update),
+                    census.map(ShardCensus::present)
+                            .filter(present -> present.size() <= ShardNameSet.MAX_PER_MEMBER)
+                            .map(ShardNameSet::of));
             return new Polled(Optional.empty(), namedLed, ShardIdSet.NONE, Optional.of(counts));
         }
 

@@ -8,6 +8,7 @@ import dev.outrigger.json.JsonSchema;
 import dev.outrigger.json.JsonWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -54,7 +55,17 @@ public record MemberDetails(
                     JsonSchema.object()
                             .field("open", JsonSchema.integer())
                             .field("impaired", JsonSchema.integer())
-                            .field("unavailable", JsonSchema.integer()),
+                            .field("unavailable", JsonSchema.integer())
+                            .optional(
+                                    "total",
+                                    JsonSchema.integer(),
+                                    "How many shards the cluster should have, if the host states that.")
+                            .optional(
+                                    "name_hashes",
+                                    JsonSchema.string(),
+                                    "If the host states a total, 8 bytes for each shard that serves requests or"
+                                            + " recovers, in Base64. Absent if the shards are unknown, or too many"
+                                            + " to send."),
                     "If the shards are named, how many are open, how many of those are not healthy or have no"
                             + " leader, and how many are unavailable.")
             .optional(
@@ -67,8 +78,39 @@ public record MemberDetails(
         problems = List.copyOf(problems);
     }
 
-    /** How many named shards are open on a member, how many of those are not healthy or have no leader, and how many serve no requests. */
-    public record NamedCounts(int open, int impaired, int unavailable) {}
+    /**
+     * How many named shards are open on a member, how many of those are not healthy or have no leader, and how many serve no requests.
+     *
+     * @param total how many shards the cluster should have, if the host has stated that
+     * @param present the shards that serve requests or recover; empty if the host states no total, or they are not known or too many
+     */
+    public record NamedCounts(
+            int open, int impaired, int unavailable, Optional<Integer> total, Optional<ShardNameSet> present) {
+
+        public NamedCounts(int open, int impaired, int unavailable) {
+            this(open, impaired, unavailable, Optional.empty(), Optional.empty());
+        }
+
+        NamedCounts withoutNames() {
+            return new NamedCounts(open, impaired, unavailable, total, Optional.empty());
+        }
+
+        private void write(JsonWriter json) {
+            json.field("open", open).field("impaired", impaired).field("unavailable", unavailable);
+            total.ifPresent(number -> json.field("total", number));
+            present.ifPresent(names -> json.field("name_hashes", names.toString()));
+        }
+
+        private static NamedCounts read(JsonObject json) {
+            OptionalLong total = json.optionalLong("total");
+            return new NamedCounts(
+                    Math.toIntExact(json.longValue("open")),
+                    Math.toIntExact(json.longValue("impaired")),
+                    Math.toIntExact(json.optionalLong("unavailable").orElse(json.longValue("impaired"))),
+                    total.isPresent() ? Optional.of(Math.toIntExact(total.getAsLong())) : Optional.empty(),
+                    json.optionalString("name_hashes").map(ShardNameSet::parse));
+        }
+    }
 
     /**
      * Tells whether the only fault of a node is a recovery that has not stalled, or a shard provider whose last states still count. A provider
@@ -100,11 +142,7 @@ public record MemberDetails(
                 .anyField("shards_allow_restart", shardsAllowRestart.orElse(null))
                 .objects("problems", problems, (fields, problem) -> problem.writeForRelay(fields))
                 .field("led", led.toString());
-        named.ifPresent(counts -> json.object(
-                "named_shards",
-                fields -> fields.field("open", counts.open())
-                        .field("impaired", counts.impaired())
-                        .field("unavailable", counts.unavailable())));
+        named.ifPresent(counts -> json.object("named_shards", counts::write));
         if (faultExpected) {
             json.field("fault_expected", true);
         }
@@ -119,12 +157,7 @@ public record MemberDetails(
                 json.optionalBoolean("shards_allow_restart"),
                 json.objects("problems").stream().map(MemberProblem::read).toList(),
                 ShardIdSet.parse(json.optionalString("led").orElse("")),
-                json.optionalObject("named_shards")
-                        .map(counts -> new NamedCounts(
-                                Math.toIntExact(counts.longValue("open")),
-                                Math.toIntExact(counts.longValue("impaired")),
-                                Math.toIntExact(
-                                        counts.optionalLong("unavailable").orElse(counts.longValue("impaired"))))),
+                json.optionalObject("named_shards").map(NamedCounts::read),
                 json.optionalBoolean("fault_expected").orElse(false));
     }
 }

@@ -60,6 +60,8 @@ public final class FlawWarnings {
     /** Tells whether a provider has the flaw until its engine has started. The others are mistakes in its code. */
     private static boolean isNormalAtStart(ReportFlaw flaw) {
         return flaw == ReportFlaw.TOTAL_UNKNOWN
+                || flaw == ReportFlaw.STATED_TOTAL_UNKNOWN
+                || flaw == ReportFlaw.STATED_TOTAL_TOO_LOW
                 || flaw == ReportFlaw.LISTENER_REFUSED
                 || flaw == ReportFlaw.REPLICA_LOST;
     }

@@ -36,6 +36,12 @@ final class IsolatedObserver {
         }
     }
 
+    void census(ShardCensus census) {
+        if (visit instanceof NamedShardListener listener) {
+            listener.census(census);
+        }
+    }
+
     void shard(
             int id,
             String name,

@@ -9,6 +9,9 @@ public interface NamedShardListener {
     /** Called first, even if there is no shard. The ids that follow mean nothing outside this process. */
     default void beginNamedShards() {}
 
+    /** Called before the first shard, if the host states how many shards the cluster should have. */
+    default void census(ShardCensus census) {}
+
     /** Called right before the visitor receives the shard that these facts are about. */
     default void nextShard(ShardFacts facts) {}
 }

@@ -16,6 +16,10 @@ public enum ReportFlaw {
     TOTAL_UNKNOWN(Source.SHARDS, "the total is not known, so the last known one is shown"),
     LISTENER_REFUSED(Source.SHARDS, "onChange has failed, so a change shows only at the next poll"),
 
+    STATED_TOTAL_UNKNOWN(Source.CENSUS, "the total of the cluster is not known, so the last known one counts, if any"),
+    STATED_TOTAL_TOO_LOW(Source.CENSUS, "the total is below the number on this node, so missing ones are not counted"),
+    TOO_MANY_NAMES(Source.CENSUS, "this node has too many to tell other members, so missing ones are not counted"),
+
     REPLICA_ORDER(Source.REPLICAS, "an id is negative or out of order, which changes no risk"),
     REPLICA_LOST(Source.REPLICAS, "the report is incomplete, so a restart does not count as safe"),
 
@@ -37,6 +41,7 @@ public enum ReportFlaw {
     /** A report of the host. Each is read on its own. */
     public enum Source {
         SHARDS("shards"),
+        CENSUS("shards"),
         REPLICAS("replicas"),
         MEMBERS("members");
 

@@ -123,6 +123,13 @@ final class ShardCounter implements ShardVisitor, NamedShardListener {
     }
 
     @Override
+    public void census(ShardCensus census) {
+        for (IsolatedObserver observer : observers) {
+            observer.census(census);
+        }
+    }
+
+    @Override
     public void nextShard(ShardFacts next) {
         facts = next;
     }

@@ -74,6 +74,13 @@ public final class ShardReader implements ShardVisitor, NamedShardListener {
     }
 
     @Override
+    public void census(ShardCensus census) {
+        if (next instanceof NamedShardListener listener) {
+            listener.census(census);
+        }
+    }
+
+    @Override
     public void nextShard(ShardFacts facts) {
         repeated = facts.repeated();
         if (next instanceof NamedShardListener listener) {

@@ -65,9 +65,17 @@ final class ClusterHealthJson {
         json.field("members", cluster.members())
                 .field("self", cluster.self())
                 .objects("not_well", cluster.problems(), (fields, member) -> write(fields, member, cluster.names()))
-                .object("missing_shards", fields -> write(fields, cluster.missing(), cluster.names()))
+                .object("missing_shards", fields -> writeMissing(fields, cluster))
                 .objects("nodes", cluster.rows(), ClusterHealthJson::write);
         cluster.membersAge().ifPresent(age -> json.field("members_age_seconds", age.toSeconds()));
+    }
+
+    private static void writeMissing(JsonWriter json, ClusterHealth cluster) {
+        if (cluster.hasNamedShards()) {
+            json.field("count", cluster.missing().count()).numbers("ids", List.of());
+        } else {
+            write(json, cluster.missing(), cluster.names());
+        }
     }
 
     private static void write(JsonWriter json, MemberHealth member, Map<Integer, String> names) {
@@ -151,7 +159,8 @@ final class ClusterHealthJson {
                         "The shards that no reachable member has served for "
                                 + TimeUnit.NANOSECONDS.toSeconds(ClusterHealthCheck.MISSING_NANOS)
                                 + " seconds. Finding them needs several members that all report their shards, and ids"
-                                + " that run from 0 without gaps.")
+                                + " that run from 0 without gaps. Named shards need a stated total instead, and are only"
+                                + " counted.")
                 .field("nodes", JsonSchema.listOf(rowSchema()), "All members, sorted by address.")
                 .optional(
                         "members_age_seconds",

@@ -132,7 +132,7 @@ public final class SummaryRoute implements Handler {
                 shardsAllowRestart.get(),
                 problems,
                 shards.led(report),
-                shards.named(),
+                shards.named(report),
                 MemberDetails.isFaultExpected(report));
     }
 

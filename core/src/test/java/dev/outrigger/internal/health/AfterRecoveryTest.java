@@ -167,8 +167,6 @@ class AfterRecoveryTest {
 
         assertThat(log.messages())
                 .allMatch(line -> line.startsWith("INFO"))
-                .last()
-                .asString()
-                .contains("not ready", "1 of 2 here recovering");
+                .anyMatch(line -> line.contains("not ready: shards: 1 of 2 here recovering"));
     }
 }
