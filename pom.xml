@@ -86,6 +86,7 @@
         <jackson.version>2.23.1</jackson.version>
         <jagged.version>1.0.0</jagged.version>
         <jspecify.version>1.0.1</jspecify.version>
+        <log4j.version>2.26.1</log4j.version>
         <logback.version>1.6.10</logback.version>
         <jna.version>5.19.1</jna.version>
         <netty.version>4.2.22.Final</netty.version>

@@ -61,13 +61,19 @@
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>
         </dependency>
-
-        <!-- What is logged is tested with a log that keeps key-value pairs. -->
+        <!-- For hosts that log with one of these, and enable the route that changes levels. The tests log with Logback. -->
         <dependency>
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>
-            <scope>test</scope>
+            <optional>true</optional>
         </dependency>
+        <dependency>
+            <groupId>org.apache.logging.log4j</groupId>
+            <artifactId>log4j-core</artifactId>
+            <version>${log4j.version}</version>
+            <optional>true</optional>
+        </dependency>
+
         <dependency>
             <groupId>dev.outrigger</groupId>
             <artifactId>outrigger-test-support</artifactId>

@@ -45,11 +45,16 @@ module dev.outrigger.core {
     requires transitive java.management;
     requires java.naming;
     requires org.slf4j;
+    requires static ch.qos.logback.classic;
+    requires static ch.qos.logback.core;
     requires static io.prometheus.metrics.config;
     requires static io.prometheus.metrics.model;
     requires static io.prometheus.writer.text;
+    requires static java.logging;
     requires static jdk.jfr;
     requires static jdk.management;
+    requires static org.apache.logging.log4j;
+    requires static org.apache.logging.log4j.core;
     requires static transitive org.jspecify;
     requires transitive simpleclient;
 }

@@ -42,7 +42,7 @@ public final class Log {
         return BY_NAME.computeIfAbsent(name, Log::new);
     }
 
-    /** Makes a change of levels take effect at once. For tests. */
+    /** Makes a change of levels take effect at once. */
     public static void forgetLevels() {
         BY_NAME.values().forEach(log -> log.levels.clear());
     }

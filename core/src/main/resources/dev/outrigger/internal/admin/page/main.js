@@ -4,6 +4,7 @@ import { ADMIN, get, request } from './api.js';
 import * as checks from './checks.js';
 import { addTo, keepOnly, makeDue, readDue } from './documents.js';
 import { h, printable, show } from './dom.js';
+import * as loggers from './loggers.js';
 import { forgetCurrentValues, forgetHistory, samples } from './metrics.js';
 import * as overview from './overview.js';
 import { onVerdictChange } from './poll.js';
@@ -21,7 +22,7 @@ const extension = document.body.dataset.backups === 'true' ? await import('./bac
  * It may have a title for the navigation, a function isHere(state), and documents(state, ...arguments) that it shows. Its
  * followUps(state, ...arguments) are documents that depend on those.
  */
-const VIEWS = { '': overview, checks, shards, threads, ...extension?.views };
+const VIEWS = { '': overview, checks, shards, threads, loggers, ...extension?.views };
 
 /** The status is in the memory of the node. If it takes longer, the process hangs. */
 const PATIENCE_SECONDS = 4;

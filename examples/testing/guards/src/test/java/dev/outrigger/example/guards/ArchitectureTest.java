@@ -221,6 +221,8 @@ class ArchitectureTest {
         onlyIn("dev.outrigger..metrics..", "io.prometheus..");
         onlyIn(NETTY, "io.netty..");
         onlyIn("dev.outrigger.internal.runtime", "org.slf4j");
+        onlyIn("dev.outrigger.internal.runtime", "ch.qos.logback..");
+        onlyIn("dev.outrigger.internal.runtime", "org.apache.logging..");
         onlyIn("dev.outrigger.backup.internal.format.archive.tar", "com.github.luben..");
         onlyIn("dev.outrigger.backup.internal.format.archive.tar", "org.apache.commons..");
         onlyIn("dev.outrigger.backup.internal.store.s3", "software.amazon..");
@@ -235,6 +237,8 @@ class ArchitectureTest {
                 .that(arePublished())
                 .and()
                 .haveNameNotMatching(thread + "|dev.outrigger.internal.runtime.KeyValueLogger")
+                .and() // These change levels and write no event of the library.
+                .haveNameNotMatching("dev.outrigger.internal.runtime.(Log|Logback|Jul)Backend.*")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching("org.slf4j.(?!event.Level).*|java.util.logging.*|java.lang.System.Logger.*"
