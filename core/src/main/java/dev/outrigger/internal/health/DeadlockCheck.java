@@ -157,6 +157,6 @@ public final class DeadlockCheck extends JvmFaultCheck {
     }
 
     private static long[] toArray(Set<Long> ids) {
-        return ids.stream().mapToLong(Long::longValue).toArray();
+        return ids.stream().mapToLong(Long::longValue).sorted().toArray();
     }
 }
