@@ -919,7 +919,8 @@ public final class OpsSidecarBuilder implements Registrar {
     }
 
     /**
-     * Sets the executor that runs the checks, for a host that wants to create all threads itself.
+     * Sets the executor that runs the checks, for a host that wants to create their threads itself. The
+     * {@linkplain #withoutJvmChecks checks of the JVM} do not use it, so that a volume that hangs takes none of its threads.
      *
      * <p>Default: the sidecar uses threads of its own.
      *

@@ -63,6 +63,7 @@ import dev.outrigger.ops.AuditLog;
 import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.ops.LaneExecutor;
 import dev.outrigger.ops.SidecarContext;
+import dev.outrigger.secrets.Keystore;
 import dev.outrigger.secrets.SecretStore;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -199,6 +200,9 @@ final class SidecarAssembly {
                 config.backupSettings());
         HealthRoutes health =
                 HealthRoutes.of(config.nodeId, monitor, workerPools.of(Lane.OPS), scheduler, config.nanoTime);
+        if (config.secrets.orElse(null) instanceof Keystore keystore) {
+            monitor.jvmChecks().watchVolume(keystore.file());
+        }
         DiagnosticsModule diagnostics = new DiagnosticsModule(config, monitor, health::report, context);
         try {
             return start(health, context, diagnostics);

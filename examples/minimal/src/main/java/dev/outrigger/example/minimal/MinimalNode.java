@@ -1,6 +1,7 @@
 package dev.outrigger.example.minimal;
 
 import dev.outrigger.health.CheckOptions;
+import dev.outrigger.health.DiskCheck;
 import dev.outrigger.health.HealthCheck;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.metrics.SimpleclientSource;
@@ -15,7 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A node with one check, two shards and a counter. */
+/** A node with two checks, two shards and a counter. */
 public final class MinimalNode {
     static final Counter REQUESTS = Counter.build("requests_total", "Requests.").register();
 
@@ -33,6 +34,7 @@ public final class MinimalNode {
         return OpsSidecar.builder(name)
                 .listen("127.0.0.1", port)
                 .check("disk", CheckOptions.readiness(), disk)
+                .check("space", CheckOptions.readiness().nonCritical(), DiskCheck.of(data))
                 .shards(shards)
                 .singleNode(true) // The shards have no replicas on purpose, so no alert should ask for any.
                 .metrics(SimpleclientSource.of(CollectorRegistry.defaultRegistry));
