@@ -151,7 +151,7 @@ class NamedShardsInClusterTest {
                 .shardRule(ShardRule.afterRecovery())
                 .cluster(new FakeCluster()))) {
             for (String path : List.of("/ready", "/?verbose")) {
-                assertThat(get(peer, path).body()).contains("1 of 2 here recovering", "Wait until the recovery");
+                awaitText(peer, path, "1 of 2 here recovering", "Wait until the recovery");
             }
             assertThat(statusCode(peer, "/startup")).isEqualTo(200);
             assertThat(get(peer, SAFETY).body()).contains("\"recovered_percent\":50.0");
