@@ -433,7 +433,8 @@ public final class OpsSidecarBuilder implements Registrar {
 
     /**
      * Sets which {@linkplain #shards shards} must be available for the node to be ready. For example,
-     * {@link ShardRule#allAvailable()} suits a node that needs every one of its shards.
+     * {@link ShardRule#allAvailable()} suits a node that needs every one of its shards, and
+     * {@link ShardRule#afterRecovery()} lets a rolling update wait until a starting node has loaded its data.
      *
      * <p>Default: at least one shard must be available, if there are any. That is {@link ShardRule#oneAvailable()} on a
      * {@linkplain #singleNode single node}. On a member of a cluster it is {@link ShardRule#anyAvailable()}, because a

@@ -12,6 +12,7 @@ import dev.outrigger.internal.cluster.ConnectivityChecks;
 import dev.outrigger.internal.health.BackupSettings;
 import dev.outrigger.internal.health.HealthMonitor;
 import dev.outrigger.internal.health.HealthMonitorBuilder;
+import dev.outrigger.internal.health.ShardRules;
 import dev.outrigger.internal.text.InvalidValueException;
 import dev.outrigger.metrics.MetricsFeature;
 import dev.outrigger.metrics.MetricsSource;
@@ -176,9 +177,9 @@ final class SidecarConfig {
         return singleNode.orElse(cluster.isEmpty());
     }
 
-    /** Returns the rule that the host has set, or else the default: in a cluster an empty node is normal. */
+    /** Returns the rule that the host has set, or else the default. */
     ShardRule shardRule() {
-        return shardRule.orElseGet(() -> isSingleNode() ? ShardRule.oneAvailable() : ShardRule.anyAvailable());
+        return shardRule.orElseGet(() -> ShardRules.byDefault(isSingleNode()));
     }
 
     /**

@@ -184,7 +184,7 @@ public enum BuiltInProblem {
 
     SHARDS_RECOVERING(
             "N of M here recovering",
-            "Some shards are loading their data, and serve no requests yet. If no other shard is available, the node is not ready.",
+            "Some shards are loading their data, and serve no requests yet. The node is not ready if no other shard is available, or if its rule is `afterRecovery()` and this is its first recovery.",
             "`progress` in `/health?shard_status=unavailable`.",
             "Wait until the recovery is done. A restart may make it begin again."),
     RECOVERY_STALLED(
