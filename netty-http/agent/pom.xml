@@ -255,6 +255,7 @@
                                 <include>**/*IT.java</include>
                             </includes>
                             <groups>jar</groups>
+                            <excludedGroups>${excludedGroups}</excludedGroups>
                             <forkCount>${forkCount}</forkCount>
                             <skipITs>${skipTests}</skipITs>
                             <systemPropertyVariables>

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The settings {@code diagnostics} and {@code jvm-checks}. Each sidecar listens on loopback, whatever the address in its settings is. */
+/** The setting {@code diagnostics}. Each sidecar listens on loopback, whatever the address in its settings is. */
 class DiagnosticsSettingsTest {
 
     private static final String TOKEN = "0123456789abcdef".repeat(2);

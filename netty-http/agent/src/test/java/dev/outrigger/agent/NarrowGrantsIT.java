@@ -132,6 +132,23 @@ class NarrowGrantsIT {
     }
 
     @Test
+    void aCheckOfTheJvmThatIsForbiddenIsAbsentWithoutNoise() throws IOException {
+        try (Running host = start(POLICY, "port=" + port + ",run-directory=" + directory.resolve("run"))) {
+            // The heap needs no permission. The checks begin together, 15 seconds after the start.
+            await().untilAsserted(
+                            () -> assertThat(Answer.of(port, "/health").body()).contains("outrigger-heap"));
+
+            assertThat(Answer.of(port, "/health").body())
+                    .startsWith("{\"ok\":true,\"status\":\"healthy\"")
+                    .doesNotContain("outrigger-deadlock", "outrigger-disk");
+            assertThat(host.output().lines().filter(line -> line.matches(Launcher.PREFIX + ".* (WARN|ERROR) .*")))
+                    .hasSize(2)
+                    .anyMatch(line -> line.contains("shutdownHooks"))
+                    .anyMatch(line -> line.contains("No evidence is stored") && line.contains("FilePermission"));
+        }
+    }
+
+    @Test
     void withoutAPermissionThatNettyNeedsTheAgentNamesItAndStaysOff() throws IOException {
         try (Running host = start(POLICY.replace("suppressAccessChecks", "other"), "port=" + port)) {
             await().untilAsserted(() ->

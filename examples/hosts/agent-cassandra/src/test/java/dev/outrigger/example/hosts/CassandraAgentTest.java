@@ -46,6 +46,7 @@ final class CassandraAgentTest {
                 processes,
                 node,
                 "org_apache_cassandra_metrics_count{type='ClientRequest',scope='Read',name='Latency'} > 0");
+        node.awaitHealthyJvm();
         AgentCheck.endsAsWithoutTheAgent(processes, node, server, setup::query);
     }
 

@@ -46,6 +46,7 @@ final class CombinedKafkaTest {
 
         assertThat(node.scrape()).doesNotContain("AvgIdleRatio", "poll_idle_ratio_avg");
         AgentCheck.prometheusFinds(processes, node, "kafka_server_count{name='MessagesInPerSec',topic='orders'} == 1");
+        node.awaitHealthyJvm();
         AgentCheck.endsAsWithoutTheAgent(processes, node, server, () -> setup.write(0));
         assertThat(node.process().output()).contains("Transition from SHUTTING_DOWN to SHUTDOWN");
     }

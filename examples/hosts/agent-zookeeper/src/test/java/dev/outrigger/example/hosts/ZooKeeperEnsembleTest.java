@@ -54,7 +54,7 @@ final class ZooKeeperEnsembleTest {
         first.awaitUnreadyBy("serving");
 
         start(1);
-        first.awaitHealthy();
+        first.awaitHealthyJvm();
         servers.get(0).write();
     }
 

@@ -33,6 +33,13 @@ public record AgentNode(Running process, int port, String option) {
         });
     }
 
+    /** Waits until the checks of the JVM have begun, and all checks pass. That takes 15 seconds from the start. */
+    public void awaitHealthyJvm() {
+        awaitAsserted(() -> assertThat(health())
+                .contains("outrigger-deadlock", "outrigger-heap", "outrigger-descriptors", "outrigger-disk"));
+        awaitHealthy();
+    }
+
     /** Waits until exactly these checks do not pass, and asserts that the node is ready all the time. */
     public void staysReadyUntilDegradedBy(String... checks) {
         await("a degraded node").failFast(() -> assertTraffic(200)).untilAsserted(() -> {

@@ -13,7 +13,10 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Starts the processes of a test, and kills them after it. If the test fails, prints the end of their output. */
+/**
+ * Starts the processes of a test, and kills them after it. If the test fails, prints the end of their output. Fails the test if a check of
+ * the JVM has found a fault at any time.
+ */
 public final class Processes implements AfterEachCallback {
 
     private static final int PRINTED_CHARACTERS = 5_000;
@@ -29,7 +32,8 @@ public final class Processes implements AfterEachCallback {
     /** Starts a product with the agent, and waits until the agent listens. More options may follow the preset, after a comma. */
     public AgentNode start(String preset, Product product) {
         int port = FreePorts.next();
-        String option = "-javaagent:" + agentJar() + "=preset=" + preset + ",port=" + port;
+        String option = "-javaagent:" + agentJar() + "=preset=" + preset + ",port=" + port + ",run-directory="
+                + directory().resolve("run-" + port);
         Running process = start(product.with(option).command());
         await("the port of the agent").failFast(() -> !process.isAlive()).until(() -> FreePorts.accepts(port));
         return new AgentNode(process, port, option);
@@ -61,5 +65,7 @@ public final class Processes implements AfterEachCallback {
                 System.out.println(output.substring(Math.max(0, output.length() - PRINTED_CHARACTERS)));
             }
         }
+        assertThat(started.stream().flatMap(process -> process.output().lines()))
+                .noneMatch(line -> line.matches(".*check:outrigger-(deadlock|heap|descriptors|disk) is degraded.*"));
     }
 }
