@@ -135,10 +135,21 @@ final class LevelChanges {
     }
 
     private void end(Change change, String reason) {
-        change.applied.undo();
+        String outcome = undo(change.logger, change.applied) ? "done" : "failed";
         changes.remove(change.logger);
         Log.forgetLevels();
-        change.owner.audit.log(OPERATION, "done", change.logger + " at " + change.level.label() + ": " + reason);
+        change.owner.audit.log(OPERATION, outcome, change.logger + " at " + change.level.label() + ": " + reason);
+    }
+
+    /** The backend calls the host's listeners, and one that throws must not keep the other changes from ending. */
+    private static boolean undo(String logger, TemporaryLevel level) {
+        try {
+            level.undo();
+            return true;
+        } catch (RuntimeException e) {
+            Log.of("outrigger.sidecar").error("Cannot undo the level of {} cleanly. Check its level.", logger, e);
+            return false;
+        }
     }
 
     private void releasePins() {
@@ -146,7 +157,7 @@ final class LevelChanges {
             boolean isNeeded = pin.getValue().isInForce()
                     && changes.keySet().stream().anyMatch(changed -> isWithin(pin.getKey(), changed));
             if (!isNeeded) {
-                pin.getValue().undo();
+                undo(pin.getKey(), pin.getValue());
             }
             return !isNeeded;
         });
