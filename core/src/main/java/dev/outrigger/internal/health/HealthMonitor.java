@@ -506,6 +506,9 @@ public final class HealthMonitor implements AutoCloseable {
                 shardPoller.engineStarted();
             }
         }
+        if (shardPoller != null) {
+            shardPoller.followGates(gateReports);
+        }
         List<CheckReport> checkReports = new ArrayList<>();
         for (ScheduledCheck check : checks) {
             checkReports.add(check.report(elapsed));

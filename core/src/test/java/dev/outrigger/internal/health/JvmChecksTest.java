@@ -1,0 +1,439 @@
+package dev.outrigger.internal.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import ch.qos.logback.classic.Level;
+import dev.outrigger.health.CheckOptions;
+import dev.outrigger.health.HealthResult;
+import dev.outrigger.health.HealthStatus;
+import dev.outrigger.metrics.MetricFamily;
+import dev.outrigger.testing.LogCapture;
+import dev.outrigger.testing.ManualClock;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class JvmChecksTest {
+
+    private static final String DISK = "outrigger-disk";
+    private static final String DESCRIPTORS = "outrigger-descriptors";
+
+    @RegisterExtension
+    private final LogCapture log = LogCapture.of("outrigger.health", Level.INFO);
+
+    @TempDir
+    private Path directory;
+
+    private final ManualClock clock = new ManualClock();
+    private final ManualExecutor hostExecutor = new ManualExecutor();
+    private final Deque<Runnable> calls = new ArrayDeque<>();
+    private final Descriptors descriptors = new Descriptors();
+    private final Map<Path, FakeStore> mounts = new HashMap<>();
+    private final HealthMonitor monitor = start(HealthMonitor.builder().jvmChecks(true));
+    private long heapUsed = 10;
+    private long collections;
+
+    private static final class Descriptors implements DescriptorCheck.Source {
+
+        private long open = 10;
+        private int reads;
+        private Runnable onRead = () -> {};
+
+        @Override
+        public boolean areExhausted() {
+            reads++;
+            onRead.run();
+            return false;
+        }
+
+        @Override
+        public long quickCount() {
+            return open;
+        }
+
+        @Override
+        public long countByListing() {
+            return open;
+        }
+
+        @Override
+        public long limit() {
+            return 100;
+        }
+    }
+
+    @Test
+    void theyBeginAfterFifteenSecondsAndJoinTheReportQuietlyWithTheirFirstResult() throws Exception {
+        FakeStore data = watch("data");
+        log.clear();
+        run(14);
+        assertThat(monitor.report().checks()).isEmpty();
+        assertThat(gauges()).isEmpty();
+        assertThat(descriptors.reads + data.reads).isZero();
+
+        run(1);
+        assertThat(monitor.report().checks())
+                .allMatch(check -> check.status() == CheckStatus.HEALTHY)
+                .extracting(CheckReport::name)
+                .containsExactly("outrigger-deadlock", "outrigger-heap", DESCRIPTORS, DISK);
+        assertThat(gauges())
+                .containsExactly(
+                        "x_deadlocked_threads",
+                        "x_heap_after_gc_ratio",
+                        "x_file_descriptors_ratio",
+                        "x_volume_free_bytes",
+                        "x_volume_size_bytes");
+        assertThat(descriptors.reads + data.reads).as("a scrape reads nothing").isEqualTo(2);
+        assertThat(log.lines()).isEmpty();
+    }
+
+    @Test
+    void aMonitorWithoutThemNeverCallsThem() {
+        HealthMonitor without = start(HealthMonitor.builder());
+        without.jvmChecks().watchVolume(directory);
+        clock.advance(Duration.ofMinutes(1));
+        without.tick();
+
+        assertThat(calls).isEmpty();
+        assertThat(without.report().checks()).isEmpty();
+    }
+
+    @Test
+    void allOfThemTogetherCauseOneReportInFifteenSeconds() throws IOException {
+        watch("data");
+        run(20);
+        watch("late");
+        run(11);
+        long before = monitor.report().heartbeat();
+
+        run(150);
+        assertThat(monitor.report().heartbeat() - before).isEqualTo(10);
+        assertThat(check("outrigger-deadlock").totals().results())
+                .as("one in 45 s")
+                .isEqualTo(4);
+    }
+
+    @Test
+    void aFaultOnlyDegradesTheNodeAndIsAWarningFromTheFirstResultOn() {
+        descriptors.open = 95;
+        run(15);
+
+        assertOnlyDegradedBy(DESCRIPTORS, "The process uses 95 of its 100 file descriptors.");
+        assertThat(result(DESCRIPTORS).details()).containsEntry("open_descriptors", 95L);
+        assertThat(log.events())
+                .anyMatch(event -> event.getLevel().equals(Level.WARN)
+                        && event.getFormattedMessage().contains("check:outrigger-descriptors is degraded"));
+
+        descriptors.open = 10;
+        run(15);
+        assertThat(monitor.report().status()).isEqualTo(HealthStatus.HEALTHY);
+        assertThat(check(DESCRIPTORS).totals().transitions()).isEqualTo(2);
+    }
+
+    @Test
+    void aHeapThatFillsJustAfterACallShowsWithinFortyFiveSeconds() {
+        run(15);
+        heapUsed = 95;
+        run(44);
+        assertThat(check("outrigger-heap").status()).isEqualTo(CheckStatus.HEALTHY);
+
+        run(1);
+        assertOnlyDegradedBy("outrigger-heap", "95% full");
+    }
+
+    @Test
+    void anExceptionOnlyDegradesTheNodeAndItsTextIsOnlyInTheLog() {
+        descriptors.onRead = () -> {
+            throw new IllegalStateException("a secret");
+        };
+        run(15);
+
+        assertOnlyDegradedBy(DESCRIPTORS, "has answered with an error");
+        assertThat(monitor.report().toString()).doesNotContain("a secret");
+        assertThat(log.text()).contains("a secret");
+    }
+
+    @Test
+    void aLackOfMemoryKeepsTheLastResult() {
+        run(15);
+        descriptors.onRead = () -> {
+            throw new OutOfMemoryError();
+        };
+        run(60);
+
+        assertThat(check(DESCRIPTORS).status()).isEqualTo(CheckStatus.HEALTHY);
+        assertThat(descriptors.reads).isEqualTo(5);
+    }
+
+    @Test
+    void aCheckThatIsForbiddenIsAbsentWithoutALine() throws Exception {
+        descriptors.onRead = () -> {
+            throw new SecurityException();
+        };
+        FakeStore data = watch("data");
+        data.failure = new SecurityException();
+        log.clear();
+        run(60);
+
+        assertThat(monitor.report().checks())
+                .extracting(CheckReport::name)
+                .containsExactly("outrigger-deadlock", "outrigger-heap");
+        assertThat(gauges()).doesNotContain("x_file_descriptors_ratio");
+        assertThat(descriptors.reads + data.reads).isEqualTo(2);
+        assertThat(log.lines()).isEmpty();
+    }
+
+    @Test
+    void theyRunDuringAPause() {
+        monitor.hostCalls().stop();
+        descriptors.open = 95;
+        run(15);
+
+        assertThat(monitor.report().pause()).isPresent();
+        assertThat(check(DESCRIPTORS).status()).isEqualTo(CheckStatus.DEGRADED);
+    }
+
+    @Test
+    void aRoundOfChecksSkipsThem() {
+        run(16);
+        monitor.beginRound();
+        run(1);
+
+        assertThat(descriptors.reads).isOne();
+    }
+
+    @Test
+    void theyTakeNoThreadOfTheHostsExecutor() {
+        run(15);
+
+        assertThat(descriptors.reads).isOne();
+        assertThat(hostExecutor.queuedCount()).isZero();
+    }
+
+    @Test
+    void aHostCanTakeTheirNamesOnlyIfTheyAreOff() {
+        HealthMonitorBuilder builder =
+                HealthMonitor.builder().check(DISK, CheckOptions.readiness(), HealthResult::healthy);
+
+        assertThat(builder.build().report().check(DISK)).isPresent();
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> builder.jvmChecks(true).build())
+                .withMessageContainingAll("'outrigger-disk'", "Give yours another name.");
+    }
+
+    @Test
+    void withoutAPathThereIsNoCheckOfTheDisk() {
+        step();
+        clock.advance(JvmChecks.DELAY);
+        monitor.tick();
+        assertThat(calls).hasSize(3);
+
+        run(30);
+        assertThat(monitor.report().check(DISK)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 100, DEGRADED", "5, 100, HEALTHY", "5119, 1000000, DEGRADED", "5120, 1000000, HEALTHY"})
+    void aVolumeIsFullOnlyBelowBothLimits(long freeMebibytes, long sizeMebibytes, CheckStatus status)
+            throws IOException {
+        FakeStore data = watch("data");
+        data.freeBytes = freeMebibytes << 20;
+        data.sizeBytes = sizeMebibytes << 20;
+        run(15);
+
+        assertThat(check(DISK).status()).isEqualTo(status);
+    }
+
+    @Test
+    void thePathsOfOneVolumeCountOnceAndAreAllNamedEvenIfTheyDoNotExistYet() throws IOException {
+        FakeStore data = watch("data");
+        data.freeBytes = 3 << 20;
+        monitor.jvmChecks().watchVolume(directory.resolve("data/not/yet"));
+        run(15);
+
+        assertOnlyDegradedBy(
+                DISK,
+                "The volume of " + directory.resolve("data") + " and " + directory.resolve("data/not/yet")
+                        + " has only 3.0 MiB of 100.0 MiB free (3.0%).");
+        assertThat(result(DISK).action()).contains(BuiltInProblem.DISK.action());
+        data.reads = 0;
+        run(45);
+        assertThat(data.reads).isEqualTo(3);
+    }
+
+    @Test
+    void aVolumeThatIsMountedLaterIsFound() throws IOException {
+        watch("data");
+        monitor.jvmChecks().watchVolume(directory.resolve("data/backups"));
+        run(30);
+
+        mount("data/backups").freeBytes = 0;
+        run(16);
+        assertOnlyDegradedBy(DISK, "The volume of " + directory.resolve("data/backups") + " has only 0.0 MiB");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nfs4", "cifs", "fuse.sshfs", "read-only"})
+    void aVolumeOnTheNetworkOrOnlyForReadingIsSkipped(String type) throws IOException {
+        FakeStore data = watch("data");
+        data.type = type;
+        data.readOnly = type.equals("read-only");
+        data.freeBytes = 0;
+        run(60);
+
+        assertThat(monitor.report().check(DISK)).isEmpty();
+        assertThat(data.reads).isZero();
+    }
+
+    @Test
+    void aPathWhoseVolumeIsUnknownIsTriedAgainWithoutAnAlarm() throws IOException {
+        monitor.jvmChecks().watchVolume(directory.resolve("data"));
+        run(30);
+        assertThat(monitor.report().check(DISK)).isEmpty();
+
+        mount("data");
+        run(15);
+        assertThat(check(DISK).status()).isEqualTo(CheckStatus.HEALTHY);
+    }
+
+    @Test
+    void aVolumeWithErrorsIsNamed() throws IOException {
+        watch("data").failure = new IOException("Input/output error");
+        run(15);
+
+        assertOnlyDegradedBy(DISK, "The volume of " + directory.resolve("data") + " has answered with an error");
+    }
+
+    @Test
+    void aHungVolumeIsNamedHasOneCallInFlightAndHidesNoOther() throws IOException {
+        FakeStore other = watch("other");
+        FakeStore hanging = watch("hanging");
+        monitor.jvmChecks().watchVolume(directory.resolve("hanging/state"));
+        run(29);
+        clock.advance(Duration.ofSeconds(1));
+        monitor.tick();
+        Runnable hung = calls.removeLast();
+        hanging.reads = 0;
+
+        other.freeBytes = 0;
+        run(600);
+        assertOnlyDegradedBy(DISK, directory.resolve("hanging/state") + " has not answered within 10s.");
+        assertOnlyDegradedBy(DISK, directory.resolve("other") + " has only 0.0 MiB");
+        assertThat(hanging.reads).isZero();
+
+        other.freeBytes = other.sizeBytes;
+        hung.run();
+        run(15);
+        assertThat(check(DISK).status()).isEqualTo(CheckStatus.HEALTHY);
+    }
+
+    @Test
+    void aPauseOfTheJvmDuringACallIsNoTimeout() throws IOException {
+        watch("data");
+        run(29);
+        clock.advance(Duration.ofSeconds(1));
+        monitor.tick();
+        clock.advance(Duration.ofSeconds(20));
+        monitor.tick();
+
+        assertThat(monitor.report().status()).isEqualTo(HealthStatus.HEALTHY);
+    }
+
+    private HealthMonitor start(HealthMonitorBuilder builder) {
+        builder.jvmSources = new RunningJvmChecks.Sources(
+                new DeadlockCheck(clock),
+                new HeapCheck(
+                        0.9,
+                        HeapCheck.DEFAULT_DURATION,
+                        clock,
+                        () -> Optional.of(new HeapUsage(++collections, heapUsed, 100, false))),
+                new DescriptorCheck(0.9, clock, descriptors),
+                this::storeOf,
+                calls::add);
+        HealthMonitor started =
+                builder.clocks(clock, clock).executor(hostExecutor).build();
+        started.startWithoutThread();
+        return started;
+    }
+
+    private FileStore storeOf(Path existing) throws IOException {
+        for (Path path = existing; path != null; path = path.getParent()) {
+            if (mounts.containsKey(path)) {
+                return mounts.get(path);
+            }
+        }
+        throw new IOException("Mount point not found");
+    }
+
+    private FakeStore mount(String name) throws IOException {
+        FakeStore store = new FakeStore(name);
+        mounts.put(Files.createDirectories(directory.resolve(name)), store);
+        return store;
+    }
+
+    private FakeStore watch(String name) throws IOException {
+        monitor.jvmChecks().watchVolume(directory.resolve(name));
+        return mount(name);
+    }
+
+    private void run(int seconds) {
+        for (int i = 0; i < 20 * seconds; i++) {
+            clock.advance(Duration.ofMillis(50));
+            step();
+        }
+    }
+
+    private void step() {
+        monitor.tick();
+        while (!calls.isEmpty()) {
+            calls.remove().run();
+        }
+        monitor.tick();
+    }
+
+    private CheckReport check(String name) {
+        return monitor.report().check(name).orElseThrow();
+    }
+
+    private HealthResult result(String name) {
+        return check(name).last().orElseThrow().result();
+    }
+
+    private List<String> gauges() throws Exception {
+        List<String> names = new ArrayList<>();
+        for (MetricFamily family : monitor.jvmChecks().metrics("x").get(0).collect()) {
+            names.add(family.name());
+        }
+        return names;
+    }
+
+    private void assertOnlyDegradedBy(String name, String message) {
+        HealthReport report = monitor.report();
+        assertThat(report.checks())
+                .filteredOn(CheckReport::degrades)
+                .extracting(CheckReport::name)
+                .containsExactly(name);
+        assertThat(check(name).status()).isEqualTo(CheckStatus.DEGRADED);
+        assertThat(result(name).status()).isEqualTo(HealthStatus.DEGRADED);
+        assertThat(result(name).message().orElseThrow()).contains(message);
+        assertThat(report.status()).isEqualTo(HealthStatus.DEGRADED);
+        assertThat(report.failedChecks()).isEmpty();
+        assertThat(report.isReady() && report.takesTraffic()).isTrue();
+    }
+}
