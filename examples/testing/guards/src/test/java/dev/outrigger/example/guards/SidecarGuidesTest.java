@@ -193,6 +193,26 @@ final class SidecarGuidesTest {
 
     @Test
     @Tag("documents")
+    void aRebalancingNodeWaitsOnlyForItsFirstRecovery() throws Exception {
+        try (PageExample page = compile("clusters")) {
+            Object moving = page.create("Partition", "orders-1", null, 5L, 10L);
+            List<Object> partitions =
+                    new CopyOnWriteArrayList<>(List.of(page.create("Partition", "orders-0", null, 1L, 1L), moving));
+            OpsSidecar node = start(page.call(OpsSidecarBuilder.class, "RebalancingNode.sidecar", partitions)
+                    .listen(LOOPBACK, 0));
+            node.runChecks();
+            assertThat(get(node, "/ready")).startsWith("503");
+
+            partitions.remove(moving);
+            node.runChecks();
+            partitions.add(moving);
+            node.runChecks();
+            assertThat(get(node, "/ready")).startsWith("200");
+        }
+    }
+
+    @Test
+    @Tag("documents")
     void theGateOpensOnceTheEngineListsItsShardsAndBeforeTheyRecover() throws Exception {
         try (PageExample page = compile("clusters")) {
             List<Object> partitions = new CopyOnWriteArrayList<>();
