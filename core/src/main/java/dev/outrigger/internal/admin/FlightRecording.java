@@ -29,6 +29,9 @@ record FlightRecording(Recording recording, boolean gcRoots) implements AutoClos
 
     static final long MAX_BYTES = 256L * 1024 * 1024;
 
+    /** The recorder needs several MiB of the heap to start and to be read, and a collector needs some room to work. */
+    static final long MIN_FREE_HEAP_BYTES = 8L * 1024 * 1024;
+
     /** Limits the search for the paths to GC roots, during which the process is paused. */
     static final int MAX_SEARCH_SECONDS = 10;
 
@@ -56,7 +59,7 @@ record FlightRecording(Recording recording, boolean gcRoots) implements AutoClos
      * Starts a recording.
      *
      * @throws dev.outrigger.http.ProblemException with 501 if this Java has no recorder or cannot find GC roots, with 409 if
-     *     another recording records secrets
+     *     another recording records secrets, with 503 if the heap is almost full
      */
     static FlightRecording start(boolean gcRoots) throws IOException, ParseException {
         if (!FlightRecorder.isAvailable()) {
@@ -65,6 +68,7 @@ record FlightRecording(Recording recording, boolean gcRoots) implements AutoClos
         if (gcRoots) {
             refuseShenandoah();
         }
+        requireFreeHeap();
         boolean conflict = FlightRecorder.getFlightRecorder().getRecordings().stream()
                 .anyMatch(other -> other.getState() == RecordingState.RUNNING && recordsSecrets(other.getSettings()));
         if (conflict) {
@@ -91,6 +95,26 @@ record FlightRecording(Recording recording, boolean gcRoots) implements AutoClos
                             "Java cannot find the paths to GC roots with the collector Shenandoah. Use POST /admin/histogram, or run the node with another collector.")
                     .asException();
         }
+    }
+
+    /** Operators record when the heap is almost full, and the recording must not be what makes the host run out of memory. */
+    private static void requireFreeHeap() {
+        if (freeHeapBytes() < MIN_FREE_HEAP_BYTES) {
+            System.gc();
+            if (freeHeapBytes() < MIN_FREE_HEAP_BYTES) {
+                throw Problem.of(
+                                503,
+                                "The heap has less than " + (MIN_FREE_HEAP_BYTES >> 20) + " MiB free, so a recording could"
+                                        + " make the node run out of memory. Use POST /admin/histogram, or record after"
+                                        + " a restart, while the heap grows.")
+                        .asException();
+            }
+        }
+    }
+
+    private static long freeHeapBytes() {
+        Runtime runtime = Runtime.getRuntime();
+        return runtime.maxMemory() - runtime.totalMemory() + runtime.freeMemory();
     }
 
     private static Map<String, String> settings(boolean gcRoots) throws IOException, ParseException {

@@ -4,6 +4,7 @@ import static dev.outrigger.internal.runtime.LogText.onOneLine;
 
 import dev.outrigger.http.Handler;
 import dev.outrigger.http.Operation;
+import dev.outrigger.http.Problem;
 import dev.outrigger.http.Request;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
@@ -74,7 +75,8 @@ final class HistogramRoute implements Handler {
                                 .named("ClassHistogram"))
                 .error(400, "The limit is out of range.")
                 .error(409, "A recording or another histogram is being made.")
-                .error(501, "The JVM is not HotSpot, lacks a module, or has a security manager that forbids it.");
+                .error(501, "The JVM is not HotSpot, lacks a module, or has a security manager that forbids it.")
+                .error(503, "The heap has no room for the result.");
     }
 
     @Override
@@ -84,6 +86,11 @@ final class HistogramRoute implements Handler {
         try {
             ClassHistogram histogram = ClassHistogram.take(limit);
             return prefersJson(request) ? Response.json(200, json(histogram)) : Response.text(200, text(histogram));
+        } catch (OutOfMemoryError e) {
+            throw Problem.of(
+                            503,
+                            "The heap is too full to list its classes. Try again, or restart the node and ask while the heap grows.")
+                    .asException();
         } finally {
             permit.release();
         }

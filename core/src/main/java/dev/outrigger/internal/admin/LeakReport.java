@@ -49,6 +49,10 @@ final class LeakReport {
     /** @param path what holds the object, from the nearest holder to the root */
     private record Sample(String type, List<String> path, List<String> stack) {
 
+        boolean isOfTheRecorder() {
+            return stack.stream().anyMatch(frame -> frame.startsWith("jdk.jfr."));
+        }
+
         /** Ignores the inside of the JDK's collections, since the paths to the elements of one collection differ. */
         List<Object> group() {
             String holder = path.stream()
@@ -68,8 +72,10 @@ final class LeakReport {
                 RecordedEvent event = events.readEvent();
                 if (event.getEventType().getName().equals(FlightRecording.OLD_OBJECTS)) {
                     Sample sample = new Sample(type(event.getValue("object")), path(event), stack(event));
-                    groups.computeIfAbsent(sample.group(), key -> new ArrayList<>())
-                            .add(sample);
+                    if (!sample.isOfTheRecorder()) {
+                        groups.computeIfAbsent(sample.group(), key -> new ArrayList<>())
+                                .add(sample);
+                    }
                 }
             }
         }

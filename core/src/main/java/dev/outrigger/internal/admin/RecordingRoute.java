@@ -89,7 +89,8 @@ final class RecordingRoute implements Handler {
                         "Another recording or a class histogram is being made, or a recording of the host includes the environment or the command line.")
                 .error(
                         501,
-                        "The JVM lacks the module jdk.jfr, has a security manager that forbids recordings, or uses Shenandoah and gc_roots is true.");
+                        "The JVM lacks the module jdk.jfr, has a security manager that forbids recordings, or uses Shenandoah and gc_roots is true.")
+                .error(503, "The heap has less than " + (FlightRecording.MIN_FREE_HEAP_BYTES >> 20) + " MiB free.");
     }
 
     static ProblemException unavailable() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.http.Access;
 import dev.outrigger.http.AsyncResponse;
+import dev.outrigger.http.CompleteResponse;
 import dev.outrigger.http.ProblemException;
 import dev.outrigger.http.Response;
 import dev.outrigger.http.Route;
@@ -99,6 +100,44 @@ final class RecordingRouteTest {
         answer.body().close();
         AsyncResponse second = record(1);
         ((StreamResponse) advance(second, 1).orElseThrow()).body().close();
+    }
+
+    @Test
+    void aRecordingAndAHistogramExcludeEachOther() throws Exception {
+        AsyncResponse later = record(1);
+        assertThatThrownBy(() -> HistogramRoute.of(permit).handler().handle(FakeRequest.get("/admin/histogram")))
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        e -> assertThat(e.problem().error()).isEqualTo(BUSY));
+        ((StreamResponse) advance(later, 1).orElseThrow()).body().close();
+
+        permit.acquire();
+        assertRejected(409, BUSY, "{\"seconds\":1}");
+    }
+
+    @Test
+    void aClientThatPrefersTextGetsTheOldObjectsAsText() throws Exception {
+        FakeRequest request = FakeRequest.put("/admin/jfr", "{\"seconds\":1,\"gc_roots\":true}")
+                .header("Content-Type", "application/json")
+                .header("Accept", "text/plain");
+        AsyncResponse later = (AsyncResponse) route.handler().handle(request);
+
+        CompleteResponse answer = (CompleteResponse) advance(later, 1).orElseThrow();
+
+        assertThat(new String(answer.body(), ISO_8859_1)).containsPattern("^(Samples of|No sampled object)");
+        permit.acquire();
+    }
+
+    @Test
+    void aDiscardedRecordingDoesNotSearchForGcRoots() throws Exception {
+        AsyncResponse later = (AsyncResponse) send("{\"seconds\":300,\"gc_roots\":true}");
+        Recording recording = FlightRecorder.getFlightRecorder().getRecordings().get(0);
+        assertThat(recording.getSettings()).containsEntry("jdk.OldObjectSample#enabled", "true");
+
+        later.onDisconnect().run();
+        lane.runAll();
+
+        assertThat(recording.getSettings()).containsEntry("jdk.OldObjectSample#enabled", "false");
     }
 
     @Test
