@@ -100,6 +100,33 @@ class AfterRecoveryTest {
     }
 
     @Test
+    void anEmptyListBehindAGateThatHasClosedAgainDoesNotEndTheWait() {
+        gate.open();
+        poll(OWNED, MOVING);
+        gate.close("restoring");
+        poll();
+
+        gate.open();
+        assertThat(monitor.report().isReady()).isFalse();
+        assertThat(poll(OWNED, MOVING).isReady()).isFalse();
+        assertThat(poll(OWNED, MOVED).isReady()).isTrue();
+    }
+
+    @Test
+    void aRecoveryThatEndsDuringMaintenanceEndsTheWait() {
+        MonitoredGate maintenance = (MonitoredGate) ReadinessGate.opened(GateReport.MAINTENANCE);
+        maintenance.markAsLibraryGate();
+        restart(node().gate(maintenance).shardRule(RULE));
+        gate.open();
+        poll(OWNED, MOVING);
+        maintenance.close("new disk");
+        poll(OWNED, MOVED);
+
+        maintenance.open();
+        assertThat(poll(OWNED, MOVING).isReady()).isTrue();
+    }
+
+    @Test
     void aProviderThatFailsOrHangsDoesNotEndTheWait() {
         gate.open();
         host = () -> {
