@@ -21,11 +21,14 @@ public enum OptionalRoute {
     /** {@code GET /admin/transitions}: the last status changes. */
     ADMIN_TRANSITIONS(Method.GET, "/admin/transitions", "The latest changes of health, with their causes", false),
 
-    /** {@code POST /admin/jfr}: a recording of the whole process by Java's Flight Recorder. */
+    /**
+     * {@code POST /admin/jfr}: a recording of the whole process by Java's Flight Recorder. With {@code gc_roots}, it pauses the
+     * process to find what holds the old objects.
+     */
     ADMIN_JFR(
             Method.POST,
             "/admin/jfr",
-            "Records the process with Java Flight Recorder, and returns the recording",
+            "Records the process with Java Flight Recorder; a search for GC roots pauses it",
             false),
 
     /** {@code POST /admin/histogram}: the classes that fill the heap. Counting them pauses the process. */

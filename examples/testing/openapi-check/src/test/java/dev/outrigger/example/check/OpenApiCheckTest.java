@@ -77,6 +77,7 @@ final class OpenApiCheckTest {
         askForBackups();
         askForJobs();
         askForMaintenance();
+        askForDiagnostics();
         askTheWrites();
         assertThat(called).containsExactlyInAnyOrderElementsOf(promised.operations());
     }
@@ -128,7 +129,9 @@ final class OpenApiCheckTest {
             "/api/v1/secrets",
             "/admin/clients",
             "/admin/threads",
+            "/admin/evidence",
             "/admin/transitions",
+            "/admin/loggers",
             "/router/registry",
             "/openapi.yaml"
         }) {
@@ -155,6 +158,20 @@ final class OpenApiCheckTest {
                 .stringValue();
         get(200, "/admin/clients/" + client, "/admin/clients/{id}");
         get(404, "/admin/clients/none", "/admin/clients/{id}");
+    }
+
+    private void askForDiagnostics() throws Exception {
+        write(200, "POST /admin/jfr", "/admin/jfr", "{\"seconds\":1}");
+        write(400, "POST /admin/jfr", "/admin/jfr", "{\"seconds\":301}");
+        write(200, "POST /admin/histogram", "/admin/histogram", "");
+        write(400, "POST /admin/histogram", "/admin/histogram?limit=0", "");
+        Map<String, String> asJson = Map.of("Authorization", CheckedNode.WRITER, "Accept", "application/json");
+        call("POST /admin/histogram", 200, "/admin/histogram", asJson, "");
+        write(200, "POST /admin/loggers", "/admin/loggers", "{\"logger\":\"com.acme\",\"level\":\"debug\"}");
+        write(400, "POST /admin/loggers", "/admin/loggers", "{\"logger\":\"com.acme\",\"level\":\"loud\"}");
+        get(200, "/admin/loggers");
+        write(204, "DELETE /admin/loggers", "/admin/loggers?logger=com.acme", "");
+        write(404, "DELETE /admin/loggers", "/admin/loggers?logger=com.acme", "");
     }
 
     private void askForBackups() throws Exception {
@@ -266,8 +283,6 @@ final class OpenApiCheckTest {
             call(write, 401, parts[1].replace("{key}", "a"), Map.of(), "");
             call(write, 403, parts[1].replace("{key}", "a"), Map.of("Authorization", CheckedNode.READER), "");
         }
-        write(200, "POST /admin/jfr", "/admin/jfr", "{\"seconds\":1}");
-        write(400, "POST /admin/jfr", "/admin/jfr", "{\"seconds\":301}");
         // There is no other member to declare down, so this route cannot answer with 200.
         write(400, "POST /cluster/down", "/cluster/down", "{\"address\":\"\"}");
         write(404, "POST /cluster/down", "/cluster/down", "{\"address\":\"other\"}");
