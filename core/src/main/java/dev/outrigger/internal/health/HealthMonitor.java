@@ -43,7 +43,7 @@ public final class HealthMonitor implements AutoCloseable {
     private static final long MAX_WAIT = TimeUnit.MINUTES.toNanos(1);
 
     /** The longest wait between two ticks while calls run. JVM pauses are measured with this precision. */
-    static final long MAX_WAIT_DURING_CALLS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_WAIT_DURING_CALLS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final long MIN_WAIT = TimeUnit.MILLISECONDS.toNanos(1);
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);

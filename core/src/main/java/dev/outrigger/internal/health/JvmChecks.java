@@ -69,7 +69,7 @@ public final class JvmChecks {
         beginAt = clock.elapsedNanos() + DELAY.toNanos();
     }
 
-    /** Processes all events up to the given active time. Returns whether the reports have changed. */
+    /** Processes all events up to the given active time. Returns whether a new report is needed. */
     boolean advance(long now) {
         if (!enabled || clock.elapsedNanos() - beginAt < 0) {
             return false;

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Takes the readings of one of the {@link JvmChecks}, also during a pause.
  *
  * <p>Waking up and publishing a report cost more than most readings. So calls are due at multiples of the {@link #PERIOD} after a common
- * origin, unless one is needed sooner. Those of all checks then start together.
+ * origin, unless one is needed sooner. Those of all checks then start together. The end of a call wakes nobody, since the monitor finds
+ * the result at its next heartbeat.
  *
  * <p>Guarded by the lock of the monitor, except for {@link #reading}.
  *
@@ -23,6 +24,9 @@ final class ReadingSchedule<T> extends CallSchedule<T> {
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final long PERIOD_NANOS = PERIOD.toNanos();
+
+    /** The longest wait of the monitor while a call runs. A little longer than the usual time between two heartbeats. */
+    private static final long POLL_NANOS = 1_500_000_000;
 
     private final Source<T> source;
     private final Supplier<Duration> interval;
@@ -111,6 +115,16 @@ final class ReadingSchedule<T> extends CallSchedule<T> {
         } catch (OutOfMemoryError e) {
             return null; // A full heap must not raise the checks of other faults.
         }
+    }
+
+    @Override
+    Runnable atEnd(Runnable batch) {
+        return () -> {};
+    }
+
+    @Override
+    long untilNextEvent(long now) {
+        return isRunning() ? Math.min(POLL_NANOS, super.untilNextEvent(now)) : super.untilNextEvent(now);
     }
 
     @Override

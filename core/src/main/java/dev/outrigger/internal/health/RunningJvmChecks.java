@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.Executor;
@@ -29,6 +30,9 @@ final class RunningJvmChecks {
             .interval(ReadingSchedule.PERIOD)
             .timeout(ReadingSchedule.TIMEOUT);
 
+    /** A result that has not changed causes no report, unless the latest is older than this. Its ages would mislead. */
+    private static final long MAX_REPORT_AGE_NANOS = Duration.ofSeconds(50).toNanos();
+
     private final PauseAwareClock clock;
     private final Sources sources;
     private final WatchedVolumes volumes;
@@ -37,6 +41,9 @@ final class RunningJvmChecks {
 
     /** The elapsed time before which nothing happens. Most ticks of the monitor come for other reasons, and end with this. */
     private long quietUntil;
+
+    /** The elapsed time of the latest report. */
+    private long reportedAt;
 
     /** What the checks read, and where they run. */
     record Sources(
@@ -66,6 +73,7 @@ final class RunningJvmChecks {
         private boolean outdated;
 
         private @Nullable CheckOutcome last;
+        private @Nullable HealthResult reported;
         private long lastElapsedNanos;
         private Optional<Instant> lastSuccess = Optional.empty();
         private CheckStatus status = CheckStatus.UNKNOWN;
@@ -74,6 +82,11 @@ final class RunningJvmChecks {
         Check(String name, List<ReadingSchedule<?>> schedules) {
             this.name = name;
             this.schedules = schedules;
+        }
+
+        @Nullable
+        HealthResult result() {
+            return last == null ? null : last.result();
         }
     }
 
@@ -99,7 +112,7 @@ final class RunningJvmChecks {
         checks.add(new Check(name, List.of(new ReadingSchedule<>(name, source, check::interval, quietUntil, clock))));
     }
 
-    /** Processes all events up to the given active time. Returns whether the reports have changed. */
+    /** Processes all events up to the given active time. Returns whether a new report is needed. */
     boolean advance(long now, List<Path> paths) {
         if (volumes.lacksSomeOf(paths)) {
             quietUntil = clock.elapsedNanos();
@@ -116,8 +129,9 @@ final class RunningJvmChecks {
             if (check.outdated) {
                 update(check, paths);
                 check.outdated = false;
-                changed = true;
+                changed |= clock.elapsedNanos() - reportedAt > MAX_REPORT_AGE_NANOS;
             }
+            changed |= !Objects.equals(check.reported, check.result());
         }
         return changed;
     }
@@ -182,7 +196,7 @@ final class RunningJvmChecks {
         if (untilQuietEnds() > 0) {
             return;
         }
-        long wait = ReadingSchedule.PERIOD.multipliedBy(4).toNanos();
+        long wait = MAX_REPORT_AGE_NANOS; // Any limit will do, if no check is left.
         for (Check check : checks) {
             for (ReadingSchedule<?> schedule : check.schedules) {
                 Optional<? extends TimedCall<?>> call = schedule.startIfDue(now, batch);
@@ -205,16 +219,15 @@ final class RunningJvmChecks {
         for (Check check : checks) {
             for (ReadingSchedule<?> schedule : check.schedules) {
                 wait = Math.min(wait, schedule.untilNextEvent(now));
-                if (schedule.isRunning() && !schedule.isOverdue()) {
-                    wait = Math.min(wait, HealthMonitor.MAX_WAIT_DURING_CALLS);
-                }
             }
         }
         return wait;
     }
 
     void addReports(List<CheckReport> reports, long elapsedNow) {
+        reportedAt = elapsedNow;
         for (Check check : checks) {
+            check.reported = check.result();
             if (check.last != null) {
                 reports.add(new CheckReport(
                         check.name,

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Guarded by the lock of the monitor, except for the gauges.
  */
 final class WatchedVolumes {
+
+    static final Duration INTERVAL = Duration.ofSeconds(30);
 
     private static final String WHEN_UNREADABLE = "Look for disk errors in the kernel's log, and check the volume.";
 
@@ -52,7 +55,7 @@ final class WatchedVolumes {
             volume = new Volume(path, stores);
             name = volume.toString();
             labels = Labels.of("path", name);
-            schedule = new ReadingSchedule<>(JvmChecks.DISK, this::read, () -> ReadingSchedule.PERIOD, origin, clock);
+            schedule = new ReadingSchedule<>(JvmChecks.DISK, this::read, () -> INTERVAL, origin, clock);
         }
 
         private @Nullable VolumeSpace read() throws IOException {

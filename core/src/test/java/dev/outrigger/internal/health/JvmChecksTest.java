@@ -115,18 +115,18 @@ class JvmChecksTest {
     }
 
     @Test
-    void allOfThemTogetherCauseOneReportInFifteenSeconds() throws IOException {
+    void resultsThatDoNotChangeCauseOneReportAMinute() throws IOException {
         watch("data");
         run(20);
         watch("late");
         run(11);
         long before = monitor.report().heartbeat();
 
-        run(150);
-        assertThat(monitor.report().heartbeat() - before).isEqualTo(10);
+        run(180);
+        assertThat(monitor.report().heartbeat() - before).isEqualTo(3);
         assertThat(check("outrigger-deadlock").totals().results())
                 .as("one in 45 s")
-                .isEqualTo(4);
+                .isEqualTo(5);
     }
 
     @Test
@@ -273,7 +273,7 @@ class JvmChecksTest {
                         + " has only 3.0 MiB of 100.0 MiB free (3.0%).");
         assertThat(result(DISK).action()).contains(BuiltInProblem.DISK.action());
         data.reads = 0;
-        run(45);
+        run(90);
         assertThat(data.reads).isEqualTo(3);
     }
 
@@ -325,7 +325,7 @@ class JvmChecksTest {
         FakeStore other = watch("other");
         FakeStore hanging = watch("hanging");
         monitor.jvmChecks().watchVolume(directory.resolve("hanging/state"));
-        run(29);
+        run(44);
         clock.advance(Duration.ofSeconds(1));
         monitor.tick();
         Runnable hung = calls.removeLast();
@@ -339,7 +339,7 @@ class JvmChecksTest {
 
         other.freeBytes = other.sizeBytes;
         hung.run();
-        run(15);
+        run(30);
         assertThat(check(DISK).status()).isEqualTo(CheckStatus.HEALTHY);
     }
 
