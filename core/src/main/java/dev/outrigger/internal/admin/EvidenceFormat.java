@@ -40,6 +40,9 @@ final class EvidenceFormat {
     /** The file takes at most this fraction of the free heap, because its strings and buffers take several times its size. */
     private static final int FREE_HEAP_DIVISOR = 16;
 
+    /** So much of a heap does not count as free, since collectors keep a part for themselves. */
+    private static final int HEAP_RESERVE_BYTES = 16 << 20;
+
     /** Each of the four lists of checks and transitions takes at most this fraction of the file. */
     private static final int LIST_DIVISOR = 8;
 
@@ -50,7 +53,8 @@ final class EvidenceFormat {
 
     /** Returns how large a file may be with such a heap. */
     static int bytesFor(Evidence.Heap heap) {
-        return (int) Math.max(MIN_BYTES, Math.min(MAX_BYTES, (heap.max() - heap.used()) / FREE_HEAP_DIVISOR));
+        long free = heap.max() - heap.used() - HEAP_RESERVE_BYTES;
+        return (int) Math.max(MIN_BYTES, Math.min(MAX_BYTES, free / FREE_HEAP_DIVISOR));
     }
 
     /** Reads the threads, which pauses the process for moments. Takes no lock that a stalled monitor holds. */

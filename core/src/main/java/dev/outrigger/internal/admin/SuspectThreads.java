@@ -21,7 +21,7 @@ import java.util.Set;
  * Reads as many threads as fit into a number of bytes of JSON, beginning with those that most likely explain a hang: deadlocked ones, the
  * owners of locks that others wait for, those others, and running ones.
  *
- * <p>All stacks of 2,000 threads would take tens of MiB of a heap that may be full. So the stacks are read in small batches, and only while
+ * <p>All stacks of 2,000 threads would take tens of MiB of a heap that may be full. So the stacks are read in batches, and only while
  * there is room for them. They are therefore not all from the same instant, which does not matter for threads that hang.
  *
  * <p>An instance is for one use by one thread.
@@ -36,7 +36,9 @@ final class SuspectThreads {
     /** Ends a stack that is not whole. */
     static final String CUT = "...";
 
-    private static final int BATCH = 32;
+    /** A batch has one thread for each so many bytes of the limit. Larger batches need fewer pauses, and more heap. */
+    private static final int BYTES_PER_BATCH_THREAD = 4096;
+
     private static final int MAX_TEXT_CHARS = 512;
 
     /** About the size of a thread that waits for a lock, without its stack. */
@@ -49,6 +51,10 @@ final class SuspectThreads {
     private final List<Entry> kept = new ArrayList<>();
     private int bytesLeft;
     private int stackBytesLeft;
+    private int ended;
+
+    /** What decides the place of a thread. It takes a small part of the heap that a {@link ThreadInfo} does. */
+    private record Candidate(long id, String name, boolean waits, boolean runs) {}
 
     /** @param omitted how many threads have found no room */
     record Result(ThreadSnapshot snapshot, int omitted) {
@@ -66,51 +72,64 @@ final class SuspectThreads {
     }
 
     private Result read() {
-        List<ThreadInfo> all = Arrays.asList(bean.dumpAllThreads(false, false, 0));
-        all.forEach(thread -> owners.add(thread.getLockOwnerId()));
+        int batch = Math.max(1, bytesLeft / BYTES_PER_BATCH_THREAD);
+        List<Candidate> all = candidates(batch);
         all.sort(Comparator.comparingInt(this::rank)
-                .thenComparing(ThreadInfo::getThreadName)
-                .thenComparingLong(ThreadInfo::getThreadId));
+                .thenComparing(Candidate::name)
+                .thenComparingLong(Candidate::id));
         // Stacks leave room to name every thread, but get at least half.
         stackBytesLeft = (int) Math.max(bytesLeft / 2, bytesLeft - (long) all.size() * BARE_THREAD_BYTES);
-        for (int i = 0; i < all.size() && bytesLeft > 0; i += BATCH) {
-            addBatch(all.subList(i, Math.min(all.size(), i + BATCH)));
+        for (int i = 0; i < all.size() && bytesLeft > 0; i += batch) {
+            addBatch(all.stream().skip(i).limit(batch).mapToLong(Candidate::id).toArray());
         }
-        return new Result(new ThreadSnapshot(List.copyOf(kept)), all.size() - kept.size());
+        return new Result(new ThreadSnapshot(List.copyOf(kept)), all.size() - kept.size() - ended);
     }
 
-    private int rank(ThreadInfo thread) {
-        boolean isOwner = owners.contains(thread.getThreadId());
-        if (deadlocked.contains(thread.getThreadId())) {
+    /** Also finds the owners. Without stacks, this does not pause the process. */
+    private List<Candidate> candidates(int batch) {
+        long[] ids = bean.getAllThreadIds();
+        List<Candidate> all = new ArrayList<>();
+        for (int i = 0; i < ids.length; i += batch) {
+            for (ThreadInfo thread : bean.getThreadInfo(Arrays.copyOfRange(ids, i, Math.min(ids.length, i + batch)))) {
+                if (thread != null) {
+                    Thread.State state = thread.getThreadState();
+                    boolean waits = thread.getLockOwnerId() >= 0 || state == Thread.State.BLOCKED;
+                    all.add(new Candidate(
+                            thread.getThreadId(), thread.getThreadName(), waits, state == Thread.State.RUNNABLE));
+                    owners.add(thread.getLockOwnerId());
+                }
+            }
+        }
+        return all;
+    }
+
+    private int rank(Candidate thread) {
+        boolean isOwner = owners.contains(thread.id);
+        if (deadlocked.contains(thread.id)) {
             return isOwner ? 0 : 1; // The JVM also reports some threads that only wait for a member of the cycle.
         }
-        boolean waits = thread.getLockOwnerId() >= 0 || thread.getThreadState() == Thread.State.BLOCKED;
         if (isOwner) {
-            return waits ? 3 : 2; // The end of a chain comes first.
+            return thread.waits ? 3 : 2; // The end of a chain comes first.
         }
-        if (waits) {
+        if (thread.waits) {
             return 4;
         }
-        return thread.getThreadState() == Thread.State.RUNNABLE ? 5 : 6;
+        return thread.runs ? 5 : 6;
     }
 
-    private void addBatch(List<ThreadInfo> batch) {
-        long[] ids = batch.stream().mapToLong(ThreadInfo::getThreadId).toArray();
-        // One more frame tells whether a stack is whole.
-        int frames = batch.stream().mapToInt(this::maxFrames).max().orElseThrow() + 1;
-        ThreadInfo[] withStacks = stackBytesLeft > 0 ? bean.getThreadInfo(ids, frames) : new ThreadInfo[ids.length];
-        for (int i = 0; i < ids.length; i++) {
-            if (withStacks[i] == null || stackBytesLeft <= 0) { // It is also null if the thread has ended.
-                add(entry(batch.get(i)).withStack(List.of(CUT)));
+    private void addBatch(long[] ids) {
+        // One more frame tells whether a stack is whole. Culprits come first, so the first thread needs the most.
+        for (ThreadInfo thread : bean.getThreadInfo(ids, stackBytesLeft > 0 ? maxFrames(ids[0]) + 1 : 0)) {
+            if (thread == null) {
+                ended++;
             } else {
-                Entry entry = entry(withStacks[i]);
-                add(entry.withStack(shorten(entry, maxFrames(batch.get(i)))));
+                Entry entry = entry(thread);
+                add(entry.withStack(stackBytesLeft > 0 ? shorten(entry, maxFrames(entry.id())) : List.of(CUT)));
             }
         }
     }
 
-    private int maxFrames(ThreadInfo thread) {
-        long id = thread.getThreadId();
+    private int maxFrames(long id) {
         return owners.contains(id) || deadlocked.contains(id) ? CULPRIT_FRAMES : OTHER_FRAMES;
     }
 

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -238,6 +239,19 @@ final class EvidenceRecorderTest {
         assertThat(log.messages()).filteredOn(line -> line.contains("Cannot store the evidence")).hasSize(1);
 
         FileTree.delete(obstacle);
+        assertThat(node.fail("hang").messages()).containsExactly("hang");
+    }
+
+    @Test
+    void anOutOfMemoryErrorKeepsOlderEvidenceAndIsTriedAgain() throws Exception {
+        FailingProcess node = process().fail("older").recover();
+        node.clock = () -> {
+            throw new OutOfMemoryError();
+        };
+        assertThat(node.fail("hang").messages()).containsExactly("older");
+        assertThat(log.text()).contains("because the heap is full");
+
+        node.clock = InstantSource.system();
         assertThat(node.fail("hang").messages()).containsExactly("hang");
     }
 

@@ -29,18 +29,20 @@ final class FailingProcess {
     /** What the probes make of the monitor's report. */
     UnaryOperator<HealthReport> probes = UnaryOperator.identity();
 
+    /** The real one, since it is compared with the times of files. */
+    InstantSource clock = InstantSource.system();
+
     private final ManualMonitor monitor = new ManualMonitor(HealthMonitor.builder()
             .check("locks", CheckOptions.readiness(), locks)
             .check("engine", CheckOptions.liveness(), engine));
 
     FailingProcess(Path directory) {
-        // The real clock, since it is compared with the times of files.
         recorder = new EvidenceRecorder(
                 directory,
                 "node-1",
                 monitor.healthMonitor,
                 () -> probes.apply(monitor.report()),
-                InstantSource.system());
+                () -> clock.instant());
         run();
     }
 
