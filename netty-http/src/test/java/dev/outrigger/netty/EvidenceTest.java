@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
@@ -60,6 +61,22 @@ final class EvidenceTest {
     }
 
     @Test
+    @Tag("slow")
+    void theBuiltInCheckHasADeadlockStored() {
+        killAfterEvidence(ChildJvm.of(DeadlockedNode.class, directory));
+
+        try (OpsSidecar next = builder(directory).enableDiagnostics().start()) {
+            assertThat(text(next))
+                    .startsWith("Evidence 1 of 1: deadlock at ")
+                    .containsSubsequence(
+                            "Check outrigger-deadlock was degraded",
+                            "2 of them in a deadlock\n\n\"flusher\" #",
+                            "DeadlockedNode.cross(",
+                            "\"writer\" #");
+        }
+    }
+
+    @Test
     void theRouteNeedsTheThreadsAndARunFile() {
         try (OpsSidecar withoutThreads = builder(directory).start();
                 OpsSidecar withoutFile = OpsSidecar.builder("node-2")
@@ -87,7 +104,7 @@ final class EvidenceTest {
 
     private void killAfterEvidence(ChildJvm jvm) {
         try (Running node = Running.start(directory, "node", jvm.command())) {
-            await().until(() -> !node.isAlive() || Files.exists(directory.resolve("outrigger-evidence-1-first.json")));
+            await().atMost(Duration.ofMinutes(2)).until(() -> !node.isAlive() || Files.exists(directory.resolve("outrigger-evidence-1-first.json")));
             assertThat(node.isAlive()).as(node::output).isTrue();
             node.kill();
         }
@@ -129,6 +146,30 @@ final class EvidenceTest {
         private static HealthResult check() {
             synchronized (ENGINE) {
                 return HealthResult.healthy();
+            }
+        }
+    }
+
+    /** A node with a deadlock that none of its own checks notices. */
+    static final class DeadlockedNode {
+
+        private DeadlockedNode() {}
+
+        public static void main(String[] args) {
+            Object log = new Object();
+            Object table = new Object();
+            Phaser bothHold = new Phaser(2);
+            new Thread(() -> cross(log, table, bothHold), "flusher").start();
+            new Thread(() -> cross(table, log, bothHold), "writer").start();
+            builder(Path.of(args[0])).start();
+        }
+
+        private static void cross(Object mine, Object other, Phaser bothHold) {
+            synchronized (mine) {
+                bothHold.arriveAndAwaitAdvance();
+                synchronized (other) {
+                    bothHold.forceTermination();
+                }
             }
         }
     }

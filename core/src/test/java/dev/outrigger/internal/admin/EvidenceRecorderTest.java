@@ -127,8 +127,24 @@ final class EvidenceRecorderTest {
     }
 
     @Test
-    void aDeadMonitorIsStored() throws Exception {
+    void aFailureRightAfterAnotherWaitsForThePause() throws Exception {
+        FailingProcess node = process().findDeadlock();
+        node.probes = report -> report.withMonitor(MonitorState.DEAD);
+        node.recorder.look();
+        assertThat(node.text()).startsWith("Evidence 1 of 1: deadlock at ");
+
+        node.run();
+        assertThat(node.text()).startsWith("Evidence 1 of 1: liveness and deadlock at ");
+    }
+
+    @Test
+    void aStalledMonitorIsWatchedUntilItIsDead() throws Exception {
         FailingProcess node = process();
+        long idleNanos = node.recorder.look();
+        node.probes = report -> report.withMonitor(MonitorState.STALLED);
+        assertThat(node.recorder.look()).isLessThan(idleNanos);
+        assertThat(directory).isEmptyDirectory();
+
         node.probes = report -> report.withMonitor(MonitorState.DEAD);
         node.recorder.look();
 

@@ -42,7 +42,8 @@ final class FailingProcess {
                 "node-1",
                 monitor.healthMonitor,
                 () -> probes.apply(monitor.report()),
-                () -> clock.instant());
+                () -> clock.instant(),
+                monitor.clock);
         run();
     }
 
