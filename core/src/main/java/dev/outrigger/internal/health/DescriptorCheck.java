@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class DescriptorCheck extends JvmFaultCheck {
 
     public static final int DEFAULT_MAX_PERCENT = 90;
-    public static final Duration INTERVAL = Duration.ofSeconds(15);
+    public static final Duration INTERVAL = Duration.ofSeconds(30);
 
     /** The JDK counts descriptors by listing them. From this number on, a count is used for {@link #REUSE_OF_LONG_COUNT}. */
     static final int LONG_COUNT = 10_000;

@@ -250,7 +250,8 @@ final class RunningJvmChecks {
         addGauge(
                 gauges,
                 prefix + "_heap_after_gc_ratio",
-                "Share of the heap that the last garbage collection has left in use.",
+                "Share of the heap that the last garbage collection has left in use, or 0 before the first."
+                        + " With Parallel and Serial, that of the old generation after a full collection.",
                 sources.heap());
         addGauge(
                 gauges,

@@ -61,7 +61,7 @@ class DescriptorCheckTest {
         system.limit = 1_000_000;
         system.open = 200_000;
 
-        for (int call = 0; call < 6; call++) {
+        for (int call = 0; call < 4; call++) {
             check.check();
             clock.advance(DescriptorCheck.INTERVAL);
         }

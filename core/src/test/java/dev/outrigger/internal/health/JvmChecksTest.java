@@ -141,7 +141,7 @@ class JvmChecksTest {
                         && event.getFormattedMessage().contains("check:outrigger-descriptors is degraded"));
 
         descriptors.open = 10;
-        run(15);
+        run(30);
         assertThat(monitor.report().status()).isEqualTo(HealthStatus.HEALTHY);
         assertThat(check(DESCRIPTORS).totals().transitions()).isEqualTo(2);
     }
@@ -178,7 +178,7 @@ class JvmChecksTest {
         run(60);
 
         assertThat(check(DESCRIPTORS).status()).isEqualTo(CheckStatus.HEALTHY);
-        assertThat(descriptors.reads).isEqualTo(5);
+        assertThat(descriptors.reads).isEqualTo(3);
     }
 
     @Test
