@@ -73,7 +73,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ $value }} shards of {{ $labels.job }} are available on no member'
-          description: 'GET /api/v1/status on any node lists them. Start the members that are down. If their data is gone, restore it from a backup.'
+          description: 'GET /api/v1/status on any node says which members are affected, and lists numbered shards. Start the members that are down. If their data is gone, restore it from a backup.'
           runbook: docs/troubleshooting.md#shardsmissing
 
       # The nodes that were recovering a quarter of an hour ago, and have restarted since. A restart resets the counters.

@@ -276,7 +276,7 @@ tests:
           - exp_labels: {job: 'db', severity: 'critical'}
             exp_annotations:
               summary: '343 shards of db are available on no member'
-              description: 'GET /api/v1/status on any node lists them. Start the members that are down. If their data is gone, restore it from a backup.'
+              description: 'GET /api/v1/status on any node says which members are affected, and lists numbered shards. Start the members that are down. If their data is gone, restore it from a backup.'
               runbook: 'docs/troubleshooting.md#shardsmissing'
       - eval_time: 12m
         alertname: ShardsMissing

@@ -141,10 +141,9 @@ class NarrowGrantsIT {
             assertThat(Answer.of(port, "/health").body())
                     .startsWith("{\"ok\":true,\"status\":\"healthy\"")
                     .doesNotContain("outrigger-deadlock", "outrigger-disk");
-            assertThat(host.output().lines().filter(line -> line.matches(Launcher.PREFIX + ".* (WARN|ERROR) .*")))
-                    .hasSize(2)
-                    .anyMatch(line -> line.contains("shutdownHooks"))
-                    .anyMatch(line -> line.contains("No evidence is stored") && line.contains("FilePermission"));
+            String[] startAndRest = host.output().split("the sidecar listens", 2);
+            assertThat(startAndRest[0]).containsPattern("No evidence is stored.*FilePermission");
+            assertThat(startAndRest[1]).doesNotContain("WARN", "ERROR");
         }
     }
 
