@@ -35,7 +35,7 @@ public final class DescriptorCheck extends JvmFaultCheck {
 
         boolean areExhausted();
 
-        /** Returns the number of open descriptors if the kernel tells it at once, and otherwise 0. */
+        /** Returns the number of open descriptors if the kernel is known to tell it at once, and otherwise 0. It needs no descriptor. */
         long quickCount();
 
         /** Returns the number of open descriptors. It throws an {@link InternalError} if it gets none for itself. */
@@ -78,7 +78,8 @@ public final class DescriptorCheck extends JvmFaultCheck {
 
     @Override
     HealthResult examine() {
-        if (source.areExhausted()) {
+        long quick = source.quickCount();
+        if (quick == 0 && source.areExhausted()) {
             return exhausted();
         }
         long limit = source.limit();
@@ -87,7 +88,7 @@ public final class DescriptorCheck extends JvmFaultCheck {
         }
         long open;
         try {
-            open = count();
+            open = quick > 0 ? quick : countByListing();
         } catch (InternalError e) {
             if (reading().isEmpty() && !source.areExhausted()) {
                 throw new UnsupportedOperationException(e); // The system has no /proc.
@@ -105,11 +106,7 @@ public final class DescriptorCheck extends JvmFaultCheck {
                 .withAction(BuiltInProblem.DESCRIPTORS.action());
     }
 
-    private long count() {
-        long quick = source.quickCount();
-        if (quick > 0) {
-            return quick;
-        }
+    private long countByListing() {
         long now = nanoTime.getAsLong();
         if (listed < LONG_COUNT || hasPassed(REUSE_OF_LONG_COUNT, listedAt, now)) {
             listed = source.countByListing();

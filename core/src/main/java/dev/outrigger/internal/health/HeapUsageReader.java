@@ -93,6 +93,10 @@ final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
     }
 
     private long usedAfterLastCollection() {
+        if (isOldGeneration) {
+            // The first full collection may come when the JVM thrashes, and then has no time to load the many classes of a GcInfo.
+            return pools.get(0).getCollectionUsage().getUsed();
+        }
         GcInfo last = null;
         for (GarbageCollectorMXBean collector : collectors) {
             GcInfo info = collector.getLastGcInfo();
