@@ -93,7 +93,7 @@ class FewDescriptorsTest {
         List<String> command = new ArrayList<>(List.of("sh", "-c", "ulimit -n 400 && exec \"$@\"", "sh"));
         command.addAll(ChildJvm.of(Node.class, directory)
                 .options("-XX:TieredStopAtLevel=1")
-                .classPath(classPathOfJars())
+                .classPath(classPathOfJars(directory))
                 .command());
         node = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -103,7 +103,7 @@ class FewDescriptorsTest {
     }
 
     /** A jar stays open, while each class of a directory needs a descriptor. */
-    private String classPathOfJars() {
+    static String classPathOfJars(Path directory) {
         List<String> jars = new ArrayList<>();
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
             String jar = entry;
