@@ -585,7 +585,7 @@ public final class OpsSidecarBuilder implements Registrar {
     /**
      * Records in a file of 256 KiB whether this process shuts down cleanly, and the reason for the last liveness
      * failure. After the next start, {@code /api/v1/status} shows both, so that an operator can find out why the node
-     * was restarted. When the node first fails liveness or finds a deadlock, it also stores its threads in that directory,
+     * was restarted. When the node begins to fail liveness or finds a deadlock, it also stores its threads in that directory,
      * for {@code /admin/evidence}. The check {@code outrigger-disk} watches the directory's volume.
      *
      * <p>Default: nothing is recorded.
