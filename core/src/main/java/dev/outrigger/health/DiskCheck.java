@@ -66,13 +66,14 @@ public final class DiskCheck implements HealthCheck {
         return new DiskCheck(volume, minFreeBytes, ratio);
     }
 
-    /** Reads the space, which may take as long as the volume does not answer. A failure has the details {@code path}, {@code free_bytes} and {@code size_bytes}. */
+    /** Reads the space, and waits as long as the volume does not answer. The details of a failure have the path and the numbers. */
     @Override
     public HealthResult check() throws IOException {
         VolumeSpace space = volume.space();
-        boolean isLow = minFreeBytes == 0 && minFreeRatio == 0
-                ? space.isLow()
-                : space.freeBytes() < minFreeBytes || space.freeBytes() < space.sizeBytes() * minFreeRatio;
+        boolean hasLimit = minFreeBytes > 0 || minFreeRatio > 0;
+        boolean isLow = hasLimit
+                ? (space.freeBytes() < minFreeBytes || space.freeBytes() < space.sizeBytes() * minFreeRatio)
+                : space.isLow();
         if (!isLow) {
             return HealthResult.healthy();
         }

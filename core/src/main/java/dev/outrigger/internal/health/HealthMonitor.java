@@ -451,7 +451,7 @@ public final class HealthMonitor implements AutoCloseable {
     private long untilNextEvent(long now) {
         long wait = unpublished || gates.isAnyClosed() ? REPUBLISH_INTERVAL : MAX_WAIT;
         wait = Math.min(wait, Math.min(hostCalls.untilChange(pause), startGrace.untilLimit()));
-        wait = Math.min(wait, jvmChecks.untilNextEvent(now));
+        wait = Math.min(wait, jvmChecks.untilNextEvent());
         boolean running = false;
         for (CallSchedule<?> schedule : schedules) {
             wait = Math.min(wait, schedule.untilNextEvent(now));

@@ -100,11 +100,11 @@ public final class JvmChecks {
         }
     }
 
-    /** Returns the nanoseconds after which {@link #advance} must be called next, unless a call ends before. */
-    long untilNextEvent(long now) {
+    /** Returns the nanoseconds after which {@link #advance} must be called next. */
+    long untilNextEvent() {
         RunningJvmChecks checks = running;
         if (checks != null) {
-            return checks.untilNextEvent(now);
+            return checks.untilNextEvent();
         }
         return enabled ? beginAt - clock.elapsedNanos() : Long.MAX_VALUE;
     }

@@ -10,9 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Takes the readings of one of the {@link JvmChecks}, also during a pause.
  *
- * <p>Waking up and publishing a report cost more than most readings. So calls are due at multiples of the {@link #PERIOD} after a common
- * origin, unless one is needed sooner. Those of all checks then start together. The end of a call wakes nobody, since the monitor finds
- * the result at its next heartbeat.
+ * <p>Waking the monitor costs more than most readings. So it is woken neither when a call is due nor when one ends, as long as it has a
+ * heartbeat soon afterwards.
  *
  * <p>Guarded by the lock of the monitor, except for {@link #reading}.
  *
@@ -20,17 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadingSchedule<T> extends CallSchedule<T> {
 
-    static final Duration PERIOD = Duration.ofSeconds(15);
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private static final long PERIOD_NANOS = PERIOD.toNanos();
-
-    /** The longest wait of the monitor while a call runs. A little longer than the usual time between two heartbeats. */
-    private static final long POLL_NANOS = 1_500_000_000;
+    /** How late the monitor may start a call or take its result. A little longer than the time between two heartbeats. */
+    static final long MAX_DELAY_NANOS = 2_000_000_000;
 
     private final Source<T> source;
     private final Supplier<Duration> interval;
-    private final long origin;
 
     /** Elapsed time. */
     private long dueAt;
@@ -53,15 +48,11 @@ final class ReadingSchedule<T> extends CallSchedule<T> {
         T read() throws Exception;
     }
 
-    /**
-     * @param interval returns the time to the next useful call
-     * @param origin elapsed time
-     */
-    ReadingSchedule(String name, Source<T> source, Supplier<Duration> interval, long origin, PauseAwareClock clock) {
-        super("The check " + name, PERIOD_NANOS, clock, HostCalls.NEVER_PAUSED, StartGrace.none());
+    /** @param interval returns the time from the end of a call to the next useful one */
+    ReadingSchedule(String name, Source<T> source, Supplier<Duration> interval, PauseAwareClock clock) {
+        super("The check " + name, TIMEOUT.toNanos(), clock, HostCalls.NEVER_PAUSED, StartGrace.none());
         this.source = source;
         this.interval = interval;
-        this.origin = origin;
         this.dueAt = clock.elapsedNanos();
     }
 
@@ -123,11 +114,6 @@ final class ReadingSchedule<T> extends CallSchedule<T> {
     }
 
     @Override
-    long untilNextEvent(long now) {
-        return isRunning() ? Math.min(POLL_NANOS, super.untilNextEvent(now)) : super.untilNextEvent(now);
-    }
-
-    @Override
     void onStart(TimedCall<T> started) {}
 
     @Override
@@ -137,13 +123,9 @@ final class ReadingSchedule<T> extends CallSchedule<T> {
 
     @Override
     boolean onResult(TimedCall<T> ended, TimedCall.Result<T> result, boolean wasOverdue, long now) {
-        long wait = interval.get().toNanos();
-        dueAt = result.elapsedNanos() + wait;
-        if (wait >= PERIOD_NANOS) {
-            dueAt = origin + (dueAt + slackNanos() - origin) / PERIOD_NANOS * PERIOD_NANOS;
-        }
+        reading = result.value().isPresent() ? result.value().get() : reading;
+        dueAt = result.elapsedNanos() + interval.get().toNanos();
         if (result.value().isPresent()) {
-            reading = result.value().get();
             note(Optional.empty(), ended, result.elapsedNanos());
         } else if (result.redactedFailure().isPresent()) {
             note(Optional.of(FailureCode.ERROR), ended, result.elapsedNanos());

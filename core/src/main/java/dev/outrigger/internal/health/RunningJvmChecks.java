@@ -27,7 +27,7 @@ final class RunningJvmChecks {
 
     private static final CheckOptions OPTIONS = CheckOptions.readiness()
             .nonCritical()
-            .interval(ReadingSchedule.PERIOD)
+            .interval(HeapCheck.INTERVAL)
             .timeout(ReadingSchedule.TIMEOUT);
 
     /** A result that has not changed causes no report, unless the latest is older than this. Its ages would mislead. */
@@ -94,7 +94,7 @@ final class RunningJvmChecks {
         this.clock = clock;
         this.sources = sources;
         quietUntil = clock.elapsedNanos();
-        volumes = new WatchedVolumes(sources.stores(), quietUntil, clock);
+        volumes = new WatchedVolumes(sources.stores(), clock);
         add(JvmChecks.DEADLOCK, sources.deadlock());
         add(JvmChecks.HEAP, sources.heap());
         add(JvmChecks.DESCRIPTORS, sources.descriptors());
@@ -109,7 +109,7 @@ final class RunningJvmChecks {
             }
             return result;
         };
-        checks.add(new Check(name, List.of(new ReadingSchedule<>(name, source, check::interval, quietUntil, clock))));
+        checks.add(new Check(name, List.of(new ReadingSchedule<>(name, source, check::interval, clock))));
     }
 
     /** Processes all events up to the given active time. Returns whether a new report is needed. */
@@ -209,19 +209,9 @@ final class RunningJvmChecks {
         quietUntil = clock.elapsedNanos() + wait;
     }
 
-    /** Returns the nanoseconds after which {@link #advance} must be called next, unless a call ends before. */
-    long untilNextEvent(long now) {
-        long quiet = untilQuietEnds();
-        if (quiet > 0) {
-            return quiet;
-        }
-        long wait = Long.MAX_VALUE;
-        for (Check check : checks) {
-            for (ReadingSchedule<?> schedule : check.schedules) {
-                wait = Math.min(wait, schedule.untilNextEvent(now));
-            }
-        }
-        return wait;
+    /** Returns the nanoseconds after which {@link #advance} must be called next. */
+    long untilNextEvent() {
+        return Math.max(0, untilQuietEnds()) + ReadingSchedule.MAX_DELAY_NANOS;
     }
 
     void addReports(List<CheckReport> reports, long elapsedNow) {

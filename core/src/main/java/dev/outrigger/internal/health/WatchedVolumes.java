@@ -29,10 +29,12 @@ final class WatchedVolumes {
 
     static final Duration INTERVAL = Duration.ofSeconds(30);
 
+    /** An operator who has freed space should see the effect soon. */
+    static final Duration INTERVAL_WHILE_LOW = Duration.ofSeconds(5);
+
     private static final String WHEN_UNREADABLE = "Look for disk errors in the kernel's log, and check the volume.";
 
     private final Volume.Stores stores;
-    private final long origin;
     private final PauseAwareClock clock;
     private final List<WatchedPath> paths = new ArrayList<>();
     private volatile List<WatchedPath> leaders = List.of();
@@ -55,7 +57,12 @@ final class WatchedVolumes {
             volume = new Volume(path, stores);
             name = volume.toString();
             labels = Labels.of("path", name);
-            schedule = new ReadingSchedule<>(JvmChecks.DISK, this::read, () -> INTERVAL, origin, clock);
+            schedule = new ReadingSchedule<>(JvmChecks.DISK, this::read, this::interval, clock);
+        }
+
+        private Duration interval() {
+            VolumeSpace space = schedule.reading();
+            return space != null && space.isLow() ? INTERVAL_WHILE_LOW : INTERVAL;
         }
 
         private @Nullable VolumeSpace read() throws IOException {
@@ -95,9 +102,8 @@ final class WatchedVolumes {
 
     private record Sample(Labels labels, VolumeSpace space) {}
 
-    WatchedVolumes(Volume.Stores stores, long origin, PauseAwareClock clock) {
+    WatchedVolumes(Volume.Stores stores, PauseAwareClock clock) {
         this.stores = stores;
-        this.origin = origin;
         this.clock = clock;
     }
 

@@ -57,8 +57,6 @@ class JvmChecksTest {
 
         @Override
         public boolean areExhausted() {
-            reads++;
-            onRead.run();
             return false;
         }
 
@@ -74,6 +72,8 @@ class JvmChecksTest {
 
         @Override
         public long limit() {
+            reads++;
+            onRead.run();
             return 100;
         }
     }
@@ -127,6 +127,20 @@ class JvmChecksTest {
         assertThat(check("outrigger-deadlock").totals().results())
                 .as("one in 45 s")
                 .isEqualTo(5);
+    }
+
+    @Test
+    void aMonitorThatNothingElseWakesFindsAFaultInTime() {
+        run(15);
+        descriptors.open = 95;
+        long began = clock.getAsLong();
+        for (long sleep = monitor.tick(); !check(DESCRIPTORS).degrades(); sleep = monitor.tick()) {
+            while (!calls.isEmpty()) {
+                calls.remove().run();
+            }
+            clock.advance(Duration.ofNanos(sleep));
+            assertThat(Duration.ofNanos(clock.getAsLong() - began)).isLessThan(Duration.ofSeconds(40));
+        }
     }
 
     @Test
@@ -272,6 +286,9 @@ class JvmChecksTest {
                 "The volume of " + directory.resolve("data") + " and " + directory.resolve("data/not/yet")
                         + " has only 3.0 MiB of 100.0 MiB free (3.0%).");
         assertThat(result(DISK).action()).contains(BuiltInProblem.DISK.action());
+        data.freeBytes = data.sizeBytes;
+        run(5);
+        assertThat(check(DISK).status()).isEqualTo(CheckStatus.HEALTHY);
         data.reads = 0;
         run(90);
         assertThat(data.reads).isEqualTo(3);
