@@ -87,13 +87,16 @@ public final class FaultyHost {
         }
     }
 
-    /** Leaks 4 MiB a second. At each {@link OutOfMemoryError} it gives 2 MiB back, as a failed request would. After the first, it only works. */
+    /**
+     * Leaks 4 MiB a second until the heap is nearly full, and then slowly: if it filled the rest at once, Shenandoah of Java 17 would stall
+     * all threads for good. At each {@link OutOfMemoryError} it gives 2 MiB back, as a failed request would. After the first, it only works.
+     */
     private static void leak() {
         Session sessions = null;
         boolean leaks = true;
-        while (true) {
+        for (int tick = 0; true; tick++) {
             try {
-                for (int i = 0; i < 400 && leaks; i++) {
+                for (int i = 0; i < (tick < 135 ? 400 : 2) && leaks; i++) {
                     sessions = new Session(new byte[1_000], sessions);
                 }
                 makeGarbage(100);
