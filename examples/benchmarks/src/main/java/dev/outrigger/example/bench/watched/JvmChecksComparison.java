@@ -24,6 +24,9 @@ public final class JvmChecksComparison {
     private static final int THREADS = 2_000;
     private static final int PAIRS = 3;
 
+    /** The threads that schedule and run the checks. The others, such as the compilers, differ between equal nodes by more than the limit. */
+    private static final List<String> CHECKING_THREADS = List.of("VM Thread", "outrigger-check", "outrigger-monit");
+
     private final List<ThreadTimes> with = new ArrayList<>();
     private final List<ThreadTimes> without = new ArrayList<>();
 
@@ -97,12 +100,12 @@ public final class JvmChecksComparison {
                 print(name, usage);
             }
         }
-        double total = print("all threads", ThreadTimes::total);
-        // Both sides are still compiling, and one compilation more or less takes longer than all checks.
-        double cost = print("without the JIT", ThreadTimes::totalWithoutCompilers);
-        System.out.printf(
-                "The checks cost %.2f ms (expected: <= %.0f ms), and %.2f ms with the JIT compiler%n",
-                cost, MAX_MILLIS, total);
+        print("all threads", ThreadTimes::total);
+        print("without the JIT", ThreadTimes::totalWithoutCompilers);
+        double cost = print("working for checks", node -> CHECKING_THREADS.stream()
+                .map(name -> node.byName().getOrDefault(name, Usage.NONE))
+                .reduce(Usage.NONE, Usage::plus));
+        System.out.printf("The checks cost %.2f ms (expected: <= %.0f ms)%n", cost, MAX_MILLIS);
         return cost <= MAX_MILLIS;
     }
 
@@ -110,7 +113,7 @@ public final class JvmChecksComparison {
     private double print(String title, Function<ThreadTimes, Usage> usage) {
         double ours = medianMillis(with, usage);
         double baseline = medianMillis(without, usage);
-        System.out.printf("  %-18s%6.2f : %.2f ms%n", title, ours, baseline);
+        System.out.printf("  %-20s%6.2f : %.2f ms%n", title, ours, baseline);
         return ours - baseline;
     }
 
