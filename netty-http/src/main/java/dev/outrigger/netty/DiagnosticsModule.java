@@ -32,7 +32,7 @@ final class DiagnosticsModule implements AutoCloseable {
     private final @Nullable LoggerRoutes loggers;
     private final @Nullable RunRecorder run;
 
-    /** Exists only beside {@link #run}, which holds the lock of the directory. */
+    /** Without {@link #run}, which holds the lock of the directory, it only shows what is stored. */
     private final @Nullable EvidenceRecorder evidence;
 
     /** Opens the run file, if the node has one. */
@@ -51,9 +51,7 @@ final class DiagnosticsModule implements AutoCloseable {
             monitor.jvmChecks().watchVolume(directory);
             this.run = RunRecorder.open(directory, config.nodeId, latest, config.wallClock)
                     .orElse(null);
-            this.evidence = run == null
-                    ? null
-                    : new EvidenceRecorder(directory, config.nodeId, monitor, latest, config.wallClock);
+            this.evidence = new EvidenceRecorder(directory, config.nodeId, monitor, latest, config.wallClock);
         }
     }
 

@@ -124,6 +124,15 @@ final class DiagnosticsSettingTest {
     }
 
     @Test
+    void theEvidenceIsShownWhileAnotherSidecarHoldsTheDirectory(@TempDir Path directory) {
+        builder.runFile(directory).enableDiagnostics();
+        try (OpsSidecar holder = builder.start()) {
+            assertThat(SidecarClient.statusCode(holder, "/admin/evidence")).isEqualTo(200);
+            assertThat(served()).contains("/admin/evidence");
+        }
+    }
+
+    @Test
     void theEvidenceIsShownOnlyBesideTheThreads(@TempDir Path directory) {
         builder.runFile(directory).enable(OptionalRoute.ADMIN_TRANSITIONS);
         assertThat(served()).containsExactly("/admin/transitions");
