@@ -37,21 +37,23 @@ record FlightRecording(Recording recording, boolean gcRoots) implements AutoClos
 
     static final String OLD_OBJECTS = "jdk.OldObjectSample";
 
-    /** Events that may contain secrets: variables, properties, arguments and flags of this and other processes. */
+    /**
+     * Events that may contain secrets: variables, properties, arguments and flags of this and other processes, and the messages of
+     * exceptions, which often quote their input.
+     */
     private static final Set<String> SECRET_EVENTS = Set.of(
             "jdk.InitialEnvironmentVariable",
             "jdk.InitialSystemProperty",
             "jdk.InitialSecurityProperty",
             "jdk.JVMInformation",
             "jdk.JavaAgent",
+            "jdk.JavaErrorThrow",
+            "jdk.JavaExceptionThrow",
             "jdk.NativeAgent",
             "jdk.ProcessStart",
             "jdk.StringFlag",
             "jdk.StringFlagChanged",
             "jdk.SystemProcess");
-
-    /** Events with the message of an exception, which often quotes the input that caused it. */
-    private static final Set<String> THROW_EVENTS = Set.of("jdk.JavaExceptionThrow", "jdk.JavaErrorThrow");
 
     private static final String ENABLED_SUFFIX = "#enabled";
 
@@ -122,7 +124,6 @@ record FlightRecording(Recording recording, boolean gcRoots) implements AutoClos
                 .filter(setting -> !SECRET_EVENTS.contains(eventName(setting.getKey())))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         SECRET_EVENTS.forEach(name -> settings.put(name + ENABLED_SUFFIX, "false"));
-        THROW_EVENTS.forEach(name -> settings.put(name + ENABLED_SUFFIX, "false"));
         if (gcRoots) {
             settings.put(OLD_OBJECTS + ENABLED_SUFFIX, "true");
             settings.put(OLD_OBJECTS + "#stackTrace", "true");
@@ -142,7 +143,7 @@ record FlightRecording(Recording recording, boolean gcRoots) implements AutoClos
     private static RuntimeException secretsConflict() {
         return Problem.of(
                         409,
-                        "Another recording of this process records its environment or command line, which may have secrets. Stop it (jcmd PID JFR.stop), or wait until it ends.")
+                        "Another recording of this process records its environment, command line or exceptions, which may have secrets. Stop it (jcmd PID JFR.stop), or wait until it ends.")
                 .asException();
     }
 

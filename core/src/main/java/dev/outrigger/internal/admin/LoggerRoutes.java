@@ -94,7 +94,7 @@ public final class LoggerRoutes implements AutoCloseable {
                             + " Use one of them, or set the level in the configuration of your backend.")));
         } catch (LinkageError e) {
             throw unsupported("a part of the logging backend is missing, too old, or not readable by this module."
-                    + " Put all its jars on the same path as Outrigger.");
+                    + " Use a current version, and put all its jars on the same path as Outrigger.");
         } catch (SecurityException e) {
             throw unsupported("the security manager forbids it. Grant Outrigger the control of the logging backend.");
         }

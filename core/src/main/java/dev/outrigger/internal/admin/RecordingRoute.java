@@ -26,7 +26,7 @@ import java.util.concurrent.Executor;
 /**
  * Serves {@code POST /admin/jfr} with {@code {"seconds":10}}, for authorised writers: records the process with Java's
  * Flight Recorder for 1 to 300 s, responds with the recording, and keeps no copy. The recording contains neither the
- * environment nor system properties nor command lines.
+ * environment nor system properties, command lines or the messages of exceptions.
  *
  * <p>With {@code "gc_roots":true}, the old objects of the recording have their allocation stacks and their paths to GC roots.
  * A client that prefers {@code text/plain} then gets the {@link LeakReport} instead of the recording.
@@ -86,7 +86,7 @@ final class RecordingRoute implements Handler {
                 .error(400, "The body is malformed, or seconds is missing or out of range.")
                 .error(
                         409,
-                        "Another recording or a class histogram is being made, or a recording of the host includes the environment or the command line.")
+                        "Another recording or a class histogram is being made, or a recording of the host includes the environment, the command line or exceptions.")
                 .error(
                         501,
                         "The JVM lacks the module jdk.jfr, has a security manager that forbids recordings, or uses Shenandoah and gc_roots is true.")

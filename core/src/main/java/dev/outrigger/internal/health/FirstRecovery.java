@@ -7,11 +7,11 @@ import java.util.List;
  * share a rule.
  *
  * <pre>
- *   starting ── all gates have opened ──▶ started ── no shard recovers ──▶ over
- *                                            │                              ▲
- *                                     a shard recovers                      │
- *                                            ▼                              │
- *   suspended ◀── a gate closes or opens ──▶ running ── no shard recovers ──┘
+ *   starting ── all gates have opened ──▶ running ── no shard recovers ──▶ over
+ *                                            ▲
+ *                                  a gate closes or opens
+ *                                            ▼
+ *                                        suspended
  * </pre>
  *
  * <p>Guarded by the lock of the monitor.
@@ -22,7 +22,6 @@ final class FirstRecovery {
 
     private enum State {
         STARTING,
-        STARTED,
         RUNNING,
         SUSPENDED,
         OVER
@@ -30,13 +29,13 @@ final class FirstRecovery {
 
     /** Notes that all gates have been open. */
     void start() {
-        state = State.STARTED;
+        state = State.RUNNING;
     }
 
     /**
-     * Suspends a running recovery while a gate is closed, because the host may list no shards then. Maintenance leaves the engine as it is.
+     * Suspends the wait while a gate is closed, because the host may list no shards then. Maintenance leaves the engine as it is.
      *
-     * @return whether the recovery has just been resumed, so that earlier polls must not count
+     * @return whether the wait has just been resumed, so that earlier polls must not count
      */
     boolean followGates(List<GateReport> gates) {
         if (state != State.RUNNING && state != State.SUSPENDED) {
@@ -50,8 +49,8 @@ final class FirstRecovery {
 
     /** Takes the result of a poll whose states count. */
     void observe(ShardRecovery recovery) {
-        if (state == State.STARTED || state == State.RUNNING) {
-            state = recovery.shards() == 0 ? State.OVER : State.RUNNING;
+        if (state == State.RUNNING && recovery.shards() == 0) {
+            state = State.OVER;
         }
     }
 

@@ -11,7 +11,6 @@ import org.apache.logging.log4j.core.LoggerContext;
 import org.apache.logging.log4j.core.config.Configuration;
 import org.apache.logging.log4j.core.config.LoggerConfig;
 import org.apache.logging.log4j.core.config.Property;
-import org.jspecify.annotations.Nullable;
 
 /** The levels of Log4j 2. They belong to the entries of its configuration, which a reload replaces as a whole. */
 final class Log4jBackend implements LogBackend {
@@ -45,7 +44,7 @@ final class Log4jBackend implements LogBackend {
                     LoggerConfig nearest = configuration.getLoggerConfig(name);
                     return new Levels(
                             name.isEmpty() ? ROOT : name,
-                            nearest.getName().equals(name) ? Objects.toString(ownLevel(nearest), null) : null,
+                            nearest.getName().equals(name) ? Objects.toString(nearest.getExplicitLevel(), null) : null,
                             nearest.getLevel().name());
                 })
                 .toList();
@@ -66,7 +65,7 @@ final class Log4jBackend implements LogBackend {
         LoggerConfig nearest = configuration.getLoggerConfig(name);
         boolean exists = nearest.getName().equals(name);
         LoggerConfig entry = exists ? nearest : new Child(name, level, nearest, configuration);
-        Level before = ownLevel(entry);
+        Level before = entry.getExplicitLevel();
         entry.setLevel(level);
         if (!exists) {
             configuration.addLogger(name, entry);
@@ -75,7 +74,7 @@ final class Log4jBackend implements LogBackend {
         return new TemporaryLevel() {
             @Override
             public boolean isInForce() {
-                return entry.equals(context.getConfiguration().getLoggerConfig(name)) && level.equals(ownLevel(entry));
+                return entry.equals(context.getConfiguration().getLoggerConfig(name)) && level.equals(entry.getExplicitLevel());
             }
 
             @Override
@@ -91,14 +90,6 @@ final class Log4jBackend implements LogBackend {
                 context.updateLoggers();
             }
         };
-    }
-
-    private static @Nullable Level ownLevel(LoggerConfig entry) {
-        try {
-            return entry.getExplicitLevel();
-        } catch (NoSuchMethodError e) { // Older versions do not tell whether the level is inherited.
-            return entry.getLevel();
-        }
     }
 
     /** An entry that differs from its parent only in the level. Log4j takes the properties of an event from the nearest entry alone. */

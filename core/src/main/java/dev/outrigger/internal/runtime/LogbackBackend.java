@@ -47,8 +47,7 @@ final class LogbackBackend implements LogBackend {
         // A reload empties the objects of the context. So it shows also if the new file has the very level that is set here.
         String marker = "outrigger-level:" + logger.getName();
         context.putObject(marker, level);
-        logger.setLevel(level);
-        return new TemporaryLevel() {
+        TemporaryLevel temporary = new TemporaryLevel() {
             @Override
             public boolean isInForce() {
                 return context.getObject(marker) != null && level.equals(logger.getLevel());
@@ -62,5 +61,12 @@ final class LogbackBackend implements LogBackend {
                 context.removeObject(marker);
             }
         };
+        try {
+            logger.setLevel(level);
+        } catch (RuntimeException | Error e) { // Logback calls the host's listeners after it has set the level.
+            temporary.undo();
+            throw e;
+        }
+        return temporary;
     }
 }

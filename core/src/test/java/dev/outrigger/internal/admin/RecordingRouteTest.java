@@ -194,7 +194,7 @@ final class RecordingRouteTest {
             other.start();
             assertRejected(
                     409,
-                    "Another recording of this process records its environment or command line, which may have secrets. Stop it (jcmd PID JFR.stop), or wait until it ends.",
+                    "Another recording of this process records its environment, command line or exceptions, which may have secrets. Stop it (jcmd PID JFR.stop), or wait until it ends.",
                     "{\"seconds\":1}");
         }
         AsyncResponse later = record(1);
@@ -216,6 +216,18 @@ final class RecordingRouteTest {
                 .failsWithin(Duration.ZERO)
                 .withThrowableOfType(ExecutionException.class)
                 .withCauseInstanceOf(ProblemException.class);
+    }
+
+    @Test
+    void noRecordingStartsWhileTheHostRecordsExceptions() {
+        try (Recording other = new Recording()) {
+            other.enable("jdk.JavaExceptionThrow");
+            other.start();
+            assertThatThrownBy(() -> FlightRecording.start(false))
+                    .isInstanceOfSatisfying(
+                            ProblemException.class,
+                            refusal -> assertThat(refusal.problem().status()).isEqualTo(409));
+        }
     }
 
     @Test

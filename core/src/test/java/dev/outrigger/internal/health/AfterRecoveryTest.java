@@ -113,6 +113,20 @@ class AfterRecoveryTest {
     }
 
     @Test
+    void aGateThatClosesAgainBeforeAnyPollHasSucceededSuspendsTheWaitToo() {
+        host = () -> {
+            throw new IllegalStateException("not connected");
+        };
+        gate.open();
+        monitor.advanceAndRun(Duration.ofSeconds(2));
+        gate.close("restoring");
+        poll();
+
+        gate.open();
+        assertThat(poll(OWNED, MOVING).isReady()).isFalse();
+    }
+
+    @Test
     void aRecoveryThatEndsDuringMaintenanceEndsTheWait() {
         MonitoredGate maintenance = (MonitoredGate) ReadinessGate.opened(GateReport.MAINTENANCE);
         maintenance.markAsLibraryGate();

@@ -2,7 +2,9 @@ package dev.outrigger.internal.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.jul.LevelChangePropagator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import dev.outrigger.internal.runtime.LogBackend.Levels;
@@ -122,6 +124,19 @@ final class LogBackendTest {
     final class Logback extends Contract {
 
         private final ch.qos.logback.classic.LoggerContext context = new ch.qos.logback.classic.LoggerContext();
+
+        @Test
+        void aListenerThatThrowsLeavesNoLevelBehind() {
+            context.addListener(new LevelChangePropagator() {
+                @Override
+                public void onLevelChange(ch.qos.logback.classic.Logger logger, ch.qos.logback.classic.Level level) {
+                    throw new IllegalStateException("listener");
+                }
+            });
+
+            assertThatThrownBy(() -> backend().set("acme.db", LogLevel.TRACE)).hasMessage("listener");
+            assertThat(backend().loggers()).contains(new Levels("acme.db", "warn", "warn"));
+        }
 
         @Override
         LogBackend backend() {
