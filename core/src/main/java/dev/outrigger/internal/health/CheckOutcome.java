@@ -4,7 +4,10 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The outcome of one call of a check. Immutable.
@@ -50,15 +53,23 @@ public record CheckOutcome(
         return new CheckOutcome(result, code, time, newDuration, redactedMessage);
     }
 
+    /** Tells whether {@link #redacted()} differs from this outcome. The stacks of a deadlock tell as much as those of an exception. */
+    boolean needsRedaction() {
+        return redactedMessage.isPresent() || result.details().containsKey(DeadlockCheck.THREADS_DETAIL);
+    }
+
     CheckOutcome redacted() {
-        return redactedMessage.isEmpty()
-                ? this
-                : new CheckOutcome(
-                        new HealthResult(
-                                result.status(), redactedMessage, result.details(), result.action(), result.link()),
-                        code,
-                        time,
-                        duration);
+        if (!needsRedaction()) {
+            return this;
+        }
+        Map<String, @Nullable Object> details = new LinkedHashMap<>(result.details());
+        details.remove(DeadlockCheck.THREADS_DETAIL);
+        Optional<String> message = redactedMessage.isPresent() ? redactedMessage : result.message();
+        return new CheckOutcome(
+                new HealthResult(result.status(), message, details, result.action(), result.link()),
+                code,
+                time,
+                duration);
     }
 
     boolean isPassing() {

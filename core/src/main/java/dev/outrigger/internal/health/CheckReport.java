@@ -72,10 +72,10 @@ public record CheckReport(
 
     /** Tells whether {@link #redacted()} differs from this report. */
     public boolean hasExceptionText() {
-        return last.isPresent() && last.get().redactedMessage().isPresent();
+        return last.isPresent() && last.get().needsRedaction();
     }
 
-    /** Returns this report without the {@linkplain ExceptionText text of an exception}, which includes its stack. */
+    /** Returns this report without the {@linkplain ExceptionText text of an exception}, which includes its stack, and without the stacks of a deadlock. */
     public CheckReport redacted() {
         return hasExceptionText()
                 ? new CheckReport(

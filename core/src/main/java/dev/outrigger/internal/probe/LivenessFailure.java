@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.outrigger.internal.health.BuiltInProblem;
 import dev.outrigger.internal.health.CheckReport;
+import dev.outrigger.internal.health.DeadlockCheck;
 import dev.outrigger.internal.health.ExceptionText;
 import dev.outrigger.internal.health.FailureCode;
 import dev.outrigger.internal.health.HealthReport;
@@ -92,11 +93,12 @@ final class LivenessFailure {
         if (message.isEmpty() || !parsed.has("message") || code.equals(FailureCode.TIMEOUT.label())) {
             return check;
         }
-        // The only detail of a call that has thrown is the stack.
-        boolean hasThrown = code.equals(FailureCode.ERROR.label());
+        // The only detail of a call that has thrown is the stack, and that of a deadlock is its threads.
+        boolean hasStacks = code.equals(FailureCode.ERROR.label())
+                || (parsed.has("details") && parsed.object("details").has(DeadlockCheck.THREADS_DETAIL));
         return replace(
                 check,
-                hasThrown ? Map.of("message", message.get(), "details", Map.of()) : Map.of("message", message.get()));
+                hasStacks ? Map.of("message", message.get(), "details", Map.of()) : Map.of("message", message.get()));
     }
 
     private void writeProblem(JsonWriter json, JsonObject problem) {
