@@ -49,6 +49,9 @@ class DiskCheckTest {
         assertThat(check.check()).isEqualTo(HealthResult.healthy());
         Files.delete(data);
         assertThat(check.check()).isEqualTo(HealthResult.healthy());
+        Files.delete(directory.resolve("not"));
+        Files.createFile(directory.resolve("not"));
+        assertThat(check.check()).isEqualTo(HealthResult.healthy());
     }
 
     @Test

@@ -51,6 +51,7 @@ final class RunningJvmChecks {
             JvmFaultCheck heap,
             JvmFaultCheck descriptors,
             Volume.Stores stores,
+            Path mountTable,
             Executor executor) {
 
         static Sources ofThisJvm(LongSupplier nanoTime, Executor executor) {
@@ -59,6 +60,7 @@ final class RunningJvmChecks {
                     new HeapCheck(HeapCheck.DEFAULT_MAX_PERCENT / 100.0, HeapCheck.DEFAULT_DURATION, nanoTime),
                     new DescriptorCheck(DescriptorCheck.DEFAULT_MAX_PERCENT / 100.0, nanoTime),
                     Files::getFileStore,
+                    MountTable.OF_THIS_PROCESS,
                     executor);
         }
     }
@@ -94,7 +96,7 @@ final class RunningJvmChecks {
         this.clock = clock;
         this.sources = sources;
         quietUntil = clock.elapsedNanos();
-        volumes = new WatchedVolumes(sources.stores(), clock);
+        volumes = new WatchedVolumes(sources.stores(), sources.mountTable(), clock);
         add(JvmChecks.DEADLOCK, sources.deadlock());
         add(JvmChecks.HEAP, sources.heap());
         add(JvmChecks.DESCRIPTORS, sources.descriptors());

@@ -1,8 +1,10 @@
 package dev.outrigger.internal.health;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
@@ -46,7 +48,12 @@ public final class Volume {
 
     /** Returns the space of the volume that the path is on now. */
     public VolumeSpace space() throws IOException {
-        return VolumeSpace.of(locate());
+        FileStore store = locate();
+        if (store == null) {
+            throw new IOException("The JVM finds no volume for " + this
+                    + ". Check that the process has a free file descriptor, and can read the table of mounts.");
+        }
+        return VolumeSpace.of(store);
     }
 
     /** Returns what is equal for the paths of one volume; null until it is {@linkplain #locate located}. Does not touch the disk. */
@@ -56,14 +63,13 @@ public final class Volume {
         return known == null ? null : known.id();
     }
 
-    /** Returns the store that was last located. Does not touch the disk. */
+    /**
+     * Finds the volume. That reads the table of mounts, so it is repeated only if the path has been created, replaced or mounted over.
+     *
+     * @return null if the JDK has never found it, as in a chroot or without a free descriptor
+     * @throws IOException if the volume answers with an error
+     */
     @Nullable
-    FileStore lastStore() {
-        Mount known = mount;
-        return known == null ? null : known.store();
-    }
-
-    /** Finds the volume. That reads the table of mounts, so it is repeated only if the path has been created, replaced or mounted over. */
     FileStore locate() throws IOException {
         Path existing = path.toAbsolutePath();
         BasicFileAttributes attributes = null;
@@ -72,20 +78,27 @@ public final class Volume {
                 attributes = Files.readAttributes(existing, BasicFileAttributes.class);
             } catch (IOException e) {
                 existing = existing.getParent();
-                if (existing == null) {
+                // "Not a directory" has no type of its own. Any other error arises at an entry of a directory that works.
+                boolean isMissing = e instanceof NoSuchFileException || e instanceof AccessDeniedException;
+                if (existing == null || (!isMissing && Files.isDirectory(existing))) {
                     throw e;
                 }
             }
         }
         List<?> file = Arrays.asList(existing, attributes.fileKey());
         Mount known = mount;
-        if (known == null || !known.file().equals(file)) {
-            FileStore store = stores.of(existing);
-            // The directories of one device can have quotas, each with a size of its own.
-            known = new Mount(file, store, List.of(deviceOf(existing, store), store.name(), store.getTotalSpace()));
-            mount = known;
+        if (known != null && known.file().equals(file)) {
+            return known.store();
         }
-        return known.store();
+        FileStore store;
+        try {
+            store = stores.of(existing);
+        } catch (IOException e) {
+            return known == null ? null : known.store();
+        }
+        // The directories of one device can have quotas, each with a size of its own.
+        mount = new Mount(file, store, List.of(deviceOf(existing, store), store.name(), store.getTotalSpace()));
+        return store;
     }
 
     /** The stores of two bind mounts are not equal, although they share their space. */
@@ -99,12 +112,12 @@ public final class Volume {
 
     /** Tells whether a store of this path is a local one that can be written. Windows shows a mapped drive as local. */
     boolean isWritableAndLocal(FileStore store) {
-        String type = store.type();
+        return !isNetwork(store.type()) && !path.toString().startsWith("\\\\") && !store.isReadOnly();
+    }
+
+    static boolean isNetwork(String type) {
         // The exception is the root of a container without privileges.
-        boolean remote = NETWORK_TYPES.contains(type)
-                || (type.startsWith("fuse.") && !type.equals("fuse.fuse-overlayfs"))
-                || path.toString().startsWith("\\\\");
-        return !remote && !store.isReadOnly();
+        return NETWORK_TYPES.contains(type) || (type.startsWith("fuse.") && !type.equals("fuse.fuse-overlayfs"));
     }
 
     /** Returns the absolute path, for people. */

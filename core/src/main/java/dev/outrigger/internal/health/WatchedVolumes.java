@@ -15,13 +15,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The volumes of the check {@code outrigger-disk}. Each has a schedule of its own, so one that hangs hides no other.
  *
- * <p>Only the disk can tell which volume a path is on, so the first call of each path is its own. From then on, the first path of a volume
- * leads: its call reads the space, and looks whether the other paths are still there.
+ * <p>Only the disk can tell which volume a path is on, so the first call of each path is its own. Those that enter one file system take
+ * turns. From then on, the first path of a volume leads: its call reads the space, and looks whether the others are still there.
  *
  * <p>Guarded by the lock of the monitor, except for the gauges.
  */
@@ -32,9 +36,17 @@ final class WatchedVolumes {
     /** An operator who has freed space should see the effect soon. */
     static final Duration INTERVAL_WHILE_LOW = Duration.ofSeconds(5);
 
+    /** How long a first call waits for that of another path on its device. */
+    private static final Duration FIRST_CALL_WAIT = Duration.ofSeconds(2);
+
     private static final String WHEN_UNREADABLE = "Look for disk errors in the kernel's log, and check the volume.";
 
     private final Volume.Stores stores;
+    private final Path mountTable;
+
+    /** Lets the first calls of the paths on one device take turns. */
+    private final Map<String, Lock> firstCalls = new ConcurrentHashMap<>();
+
     private final PauseAwareClock clock;
     private final List<WatchedPath> paths = new ArrayList<>();
     private volatile List<WatchedPath> leaders = List.of();
@@ -44,6 +56,7 @@ final class WatchedVolumes {
 
     private final class WatchedPath {
 
+        private final Path path;
         private final Volume volume;
         private final String name;
         private final Labels labels;
@@ -54,6 +67,7 @@ final class WatchedVolumes {
         private @Nullable Object groupedAs;
 
         WatchedPath(Path path) {
+            this.path = path;
             volume = new Volume(path, stores);
             name = volume.toString();
             labels = Labels.of("path", name);
@@ -65,31 +79,46 @@ final class WatchedVolumes {
             return space != null && space.isLow() ? INTERVAL_WHILE_LOW : INTERVAL;
         }
 
-        private @Nullable VolumeSpace read() throws IOException {
-            FileStore store = locate();
-            if (store == null) {
-                return null;
+        private @Nullable VolumeSpace read() throws IOException, InterruptedException {
+            if (volume.id() != null) {
+                return readSpace();
             }
-            if (!volume.isWritableAndLocal(store)) {
+            Path absolute = path.toAbsolutePath().normalize();
+            MountTable.Entry mount = MountTable.around(absolute, mountTable).orElse(null);
+            if (mount == null) {
+                return readSpace();
+            } else if (Volume.isNetwork(mount.type())) {
                 throw new UnsupportedOperationException(name);
             }
-            for (WatchedPath follower : followers) {
-                follower.locate();
+            Lock turn = firstCalls.computeIfAbsent(mount.device(), device -> new ReentrantLock());
+            if (!turn.tryLock(FIRST_CALL_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
+                return null; // The path whose call hangs stands for this volume.
             }
             try {
+                if (!mount.hasLinkTo(absolute)) {
+                    return readSpace();
+                }
+            } finally {
+                turn.unlock();
+            }
+            return readSpace(); // The link may lead to another volume, which must not hold up this one.
+        }
+
+        private @Nullable VolumeSpace readSpace() throws IOException {
+            try {
+                FileStore store = volume.locate();
+                if (store == null) {
+                    return null;
+                } else if (!volume.isWritableAndLocal(store)) {
+                    throw new UnsupportedOperationException(name);
+                }
+                for (WatchedPath follower : followers) {
+                    follower.volume.locate();
+                }
                 VolumeSpace space = VolumeSpace.of(store);
                 return space.sizeBytes() > 0 ? space : null;
             } catch (NoSuchFileException e) {
                 return null; // A restore has just moved the directory.
-            }
-        }
-
-        /** The JDK finds no volume in a chroot, or without a free descriptor. Neither says anything about the space. */
-        private @Nullable FileStore locate() {
-            try {
-                return volume.locate();
-            } catch (IOException e) {
-                return volume.lastStore();
             }
         }
 
@@ -102,7 +131,8 @@ final class WatchedVolumes {
 
     private record Sample(Labels labels, VolumeSpace space) {}
 
-    WatchedVolumes(Volume.Stores stores, PauseAwareClock clock) {
+    WatchedVolumes(Volume.Stores stores, Path mountTable, PauseAwareClock clock) {
+        this.mountTable = mountTable;
         this.stores = stores;
         this.clock = clock;
     }

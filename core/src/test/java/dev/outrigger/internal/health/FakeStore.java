@@ -15,6 +15,7 @@ final class FakeStore extends FileStore {
     long sizeBytes = 100L << 20;
     long freeBytes = 50L << 20;
     int reads;
+    Runnable onRead = () -> {};
 
     @Nullable
     Throwable failure;
@@ -46,6 +47,7 @@ final class FakeStore extends FileStore {
     @Override
     public long getUsableSpace() throws IOException {
         reads++;
+        onRead.run();
         if (failure instanceof IOException e) {
             throw e;
         } else if (failure instanceof RuntimeException e) {

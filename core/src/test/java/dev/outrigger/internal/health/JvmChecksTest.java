@@ -2,6 +2,7 @@ package dev.outrigger.internal.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import dev.outrigger.health.CheckOptions;
@@ -10,6 +11,7 @@ import dev.outrigger.health.HealthStatus;
 import dev.outrigger.metrics.MetricFamily;
 import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.ManualClock;
+import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -22,6 +24,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +49,7 @@ class JvmChecksTest {
     private final Deque<Runnable> calls = new ArrayDeque<>();
     private final Descriptors descriptors = new Descriptors();
     private final Map<Path, FakeStore> mounts = new HashMap<>();
-    private final HealthMonitor monitor = start(HealthMonitor.builder().jvmChecks(true));
+    private HealthMonitor monitor;
     private long heapUsed = 10;
     private long collections;
 
@@ -76,6 +80,11 @@ class JvmChecksTest {
             onRead.run();
             return 100;
         }
+    }
+
+    @BeforeEach
+    void startMonitor() {
+        monitor = start(HealthMonitor.builder().jvmChecks(true));
     }
 
     @Test
@@ -361,6 +370,88 @@ class JvmChecksTest {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
+    void aVolumeThatHangsFromTheStartGetsOneCallAndHidesNoOther() throws Exception {
+        Files.writeString(
+                directory.resolve("mountinfo"),
+                "1 0 8:1 / / rw - ext4 /dev/sda1 rw\n2 1 8:2 / " + directory + "/my\\040disk rw - xfs /dev/sda2 rw\n");
+        Semaphore answer = new Semaphore(0);
+        FakeStore hanging = watch("my disk");
+        hanging.onRead = answer::acquireUninterruptibly;
+        monitor.jvmChecks().watchVolume(directory.resolve("my disk/state"));
+        watch("other").freeBytes = 0;
+
+        Thread hung = beginFirstCallOfAVolume(answer);
+        try {
+            run(15);
+            assertThat(hanging.reads).isOne();
+            assertOnlyDegradedBy(DISK, directory.resolve("my disk") + " has not answered");
+            assertOnlyDegradedBy(DISK, directory.resolve("other") + " has only 0.0 MiB");
+        } finally {
+            answer.release();
+            hung.join();
+        }
+    }
+
+    @Test
+    @NeedsUnix("symbolic links")
+    void aLinkToAVolumeThatHangsDoesNotHideTheVolumeOfTheLink() throws Exception {
+        Files.writeString(directory.resolve("mountinfo"), "1 0 8:1 / / rw - ext4 /dev/sda1 rw\n");
+        Semaphore answer = new Semaphore(0);
+        Files.createSymbolicLink(directory.resolve("link"), Files.createDirectory(directory.resolve("elsewhere")));
+        watch("link").onRead = answer::acquireUninterruptibly;
+        watch("other").freeBytes = 0;
+
+        Thread hung = beginFirstCallOfAVolume(answer);
+        try {
+            run(1);
+            assertOnlyDegradedBy(DISK, directory.resolve("other") + " has only 0.0 MiB");
+        } finally {
+            answer.release();
+            hung.join();
+        }
+    }
+
+    /** Returns the thread of the first path's first call, once that waits for the answer. */
+    private Thread beginFirstCallOfAVolume(Semaphore answer) {
+        run(14);
+        clock.advance(Duration.ofSeconds(1));
+        monitor.tick();
+        for (int i = 0; i < 3; i++) {
+            calls.remove().run();
+        }
+        Thread thread = new Thread(calls.remove());
+        thread.start();
+        await().until(answer::hasQueuedThreads);
+        return thread;
+    }
+
+    @Test
+    @NeedsUnix("the table of mounts")
+    void aNetworkFileSystemInTheTableOfMountsIsNeverTouched() throws IOException {
+        Files.writeString(
+                directory.resolve("mountinfo"), "2 1 0:50 / " + directory + "/nfs rw shared:1 - nfs4 host:/a rw\n");
+        FakeStore remote = watch("nfs/backups");
+        FakeStore local = watch("nfs-cache");
+        run(15);
+
+        assertThat(remote.reads).isZero();
+        assertThat(local.reads).isOne();
+    }
+
+    @Test
+    @NeedsUnix("symbolic links")
+    void aPathThatAnswersWithAnErrorIsNotMeasuredAsItsParent() throws IOException {
+        mount("data");
+        Path loop = directory.resolve("data/loop");
+        Files.createSymbolicLink(loop, loop);
+        monitor.jvmChecks().watchVolume(loop.resolve("state"));
+        run(15);
+
+        assertOnlyDegradedBy(DISK, loop.resolve("state") + " has answered with an error");
+    }
+
+    @Test
     void aPauseOfTheJvmDuringACallIsNoTimeout() throws IOException {
         watch("data");
         run(29);
@@ -382,6 +473,7 @@ class JvmChecksTest {
                         () -> Optional.of(new HeapUsage(++collections, heapUsed, 100, false))),
                 new DescriptorCheck(0.9, clock, descriptors),
                 this::storeOf,
+                directory.resolve("mountinfo"),
                 calls::add);
         HealthMonitor started =
                 builder.clocks(clock, clock).executor(hostExecutor).build();
