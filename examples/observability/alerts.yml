@@ -130,8 +130,8 @@ groups:
           runbook: docs/troubleshooting.md#threadsdeadlocked
 
       - alert: HeapAlmostFull
-        # The gauge keeps its value until the next collection, so the check decides whether it is recent.
-        expr: outrigger_heap_after_gc_ratio and on (job, instance) outrigger_health_status{check="outrigger-heap"} == 0.5
+        # The gauge keeps its value until the next collection, so the check decides whether it is recent. The check alone is also degraded if it times out.
+        expr: outrigger_heap_after_gc_ratio > 0.5 and on (job, instance) outrigger_health_status{check="outrigger-heap"} == 0.5
         for: 2m
         labels:
           severity: warning
@@ -141,7 +141,7 @@ groups:
           runbook: docs/troubleshooting.md#heapalmostfull
 
       - alert: FileDescriptorsAlmostUsed
-        expr: outrigger_file_descriptors_ratio and on (job, instance) outrigger_health_status{check="outrigger-descriptors"} == 0.5
+        expr: outrigger_file_descriptors_ratio > 0.9 and on (job, instance) outrigger_health_status{check="outrigger-descriptors"} == 0.5
         for: 2m
         labels:
           severity: warning

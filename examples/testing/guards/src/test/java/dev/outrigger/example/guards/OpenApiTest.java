@@ -51,7 +51,7 @@ final class OpenApiTest {
             Map.entry("POST /cluster/down", 404),
             Map.entry("POST " + LAST, 409),
             Map.entry("DELETE /api/v1/secrets/{key}", 204),
-            Map.entry("DELETE /admin/loggers", 404),
+            Map.entry("DELETE /admin/loggers", 204),
             Map.entry("POST /api/v1/jobs/{id}/cancel", 409),
             Map.entry("POST /api/v1/jobs/{id}/retry", 409),
             Map.entry("POST /api/v1/restore", 202),
@@ -117,8 +117,6 @@ final class OpenApiTest {
                 .replace("{file}", "main.js");
         if (template.equals("/cluster/shards")) {
             target += "?type=kv";
-        } else if (template.equals("/admin/loggers") && method.equals("DELETE")) {
-            target += "?logger=unchanged";
         } else if (template.startsWith("/admin/clients/")) {
             target = target.replace("{id}", clientId());
         } else if (template.startsWith("/api/v1/jobs/")) {
