@@ -42,7 +42,7 @@
     <!-- A program that a test starts in a process of its own prints its port or its result. -->
     <module name="SuppressionSingleFilter">
         <property name="id" value="noStandardStreams"/>
-        <property name="files" value="[/\\](FewDescriptorsTest|UnreadOutputTest|AwsFilesOfUser)\.java"/>
+        <property name="files" value="[/\\](FewDescriptorsTest|UnreadOutputTest|AwsFilesOfUser|FaultyHost|LeakingProcess|LoggingHost)\.java"/>
     </module>
     <module name="SuppressionSingleFilter">
         <property name="checks" value="MissingJavadoc|JavadocMethod"/>

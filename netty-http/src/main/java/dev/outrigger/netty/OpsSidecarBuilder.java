@@ -506,8 +506,9 @@ public final class OpsSidecarBuilder implements Registrar {
     }
 
     /**
-     * {@linkplain #enable Enables} the routes that help to find a fault: the threads, the transitions, the flight recording, the class
-     * histogram and the log levels. Some of them write, so an address that other machines can reach needs {@link #auth}.
+     * {@linkplain #enable Enables} the routes that help to find a fault: the threads, the transitions, the flight
+     * recording, the class histogram and the log levels. Some of them write, so an address that other machines can
+     * reach needs {@link #auth}.
      *
      * <p>Default: they answer 404, unless the operator's setting {@code diagnostics} is true.
      */
@@ -585,8 +586,8 @@ public final class OpsSidecarBuilder implements Registrar {
     /**
      * Records in a file of 256 KiB whether this process shuts down cleanly, and the reason for the last liveness
      * failure. After the next start, {@code /api/v1/status} shows both, so that an operator can find out why the node
-     * was restarted. When the node begins to fail liveness or finds a deadlock, it also stores its threads in that directory,
-     * for {@code /admin/evidence}. The check {@code outrigger-disk} watches the directory's volume.
+     * was restarted. When the node begins to fail liveness or finds a deadlock, it also stores its threads in that
+     * directory, for {@code /admin/evidence}. The check {@code outrigger-disk} watches the directory's volume.
      *
      * <p>Default: nothing is recorded.
      *
@@ -922,7 +923,8 @@ public final class OpsSidecarBuilder implements Registrar {
 
     /**
      * Sets the executor that runs the checks, for a host that wants to create their threads itself. The
-     * {@linkplain #withoutJvmChecks checks of the JVM} do not use it, so that a volume that hangs takes none of its threads.
+     * {@linkplain #withoutJvmChecks checks of the JVM} do not use it, so that a volume that hangs takes none of its
+     * threads.
      *
      * <p>Default: the sidecar uses threads of its own.
      *
