@@ -10,26 +10,28 @@ import java.util.Optional;
 /** Tells what most file descriptors of a process on Linux refer to. It needs no descriptor itself, and touches none of the files. */
 final class DescriptorTargets {
 
-    static final String OF_THIS_PROCESS = "/proc/self/fd";
-
     private static final int MAX_SAMPLES = 500;
 
-    private DescriptorTargets() {}
+    private final Path links;
+
+    /** @param links has a symbolic link for each descriptor, as {@code /proc/self/fd} has */
+    DescriptorTargets(Path links) {
+        this.links = links;
+    }
 
     /**
      * Returns a sentence about the largest group, or nothing if the system does not tell.
      *
-     * @param links has a symbolic link for each descriptor
      * @param open how many are open. The system always gives out the lowest free number, so most of the numbers below this one are in use
      */
-    static Optional<String> describe(String links, long open) {
+    Optional<String> describe(long open) {
         Map<String, Integer> counts = new HashMap<>();
         Map<String, String> examples = new HashMap<>();
         String largest = null;
         int samples = 0;
         for (long number = 0; number < open; number += open / MAX_SAMPLES + 1) {
             try {
-                Path target = Files.readSymbolicLink(Path.of(links, Long.toString(number)));
+                Path target = Files.readSymbolicLink(links.resolve(Long.toString(number)));
                 String group = groupOf(target);
                 int count = counts.getOrDefault(group, 0) + 1;
                 counts.put(group, count);

@@ -10,7 +10,7 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@NeedsUnix
+@NeedsUnix("symbolic links")
 final class DescriptorTargetsTest {
 
     @TempDir
@@ -27,7 +27,7 @@ final class DescriptorTargetsTest {
         open(0, 20, number -> "socket:[" + number + "]");
         open(20, 100, number -> "/data/spool/" + number + ".tmp");
 
-        assertThat(DescriptorTargets.describe(links.toString(), 100))
+        assertThat(new DescriptorTargets(links).describe(100))
                 .hasValue("About 80% of them are files in /data/spool, such as /data/spool/99.tmp.");
     }
 
@@ -36,11 +36,11 @@ final class DescriptorTargetsTest {
         open(0, 300, number -> "/opt/lib/" + number + ".jar");
         open(400, 1300, number -> "socket:[" + number + "]");
 
-        assertThat(DescriptorTargets.describe(links.toString(), 1300)).hasValue("About 75% of them are sockets.");
+        assertThat(new DescriptorTargets(links).describe(1300)).hasValue("About 75% of them are sockets.");
     }
 
     @Test
     void aSystemWithoutTheLinksTellsNothing() {
-        assertThat(DescriptorTargets.describe(links.resolve("none").toString(), 100)).isEmpty();
+        assertThat(new DescriptorTargets(links.resolve("none")).describe(100)).isEmpty();
     }
 }
