@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A host that gets a fault right after its start, and runs until it is killed. It prints {@code port} and its port.
  *
- * <pre>FaultyHost deadlock|leak|descriptors|no-descriptors|busy PORT DIRECTORY</pre>
+ * <pre>FaultyHost deadlock|leak|large-leak|descriptors|no-descriptors|busy PORT DIRECTORY</pre>
  *
- * <p>{@code leak} and {@code busy} are made for {@code -Xmx64m}. {@code descriptors} leaves 20 free, so lower the limit to 1,000 or so.
+ * <p>The leaks and {@code busy} are made for {@code -Xmx64m}. {@code descriptors} leaves 20 free, so lower the limit to 1,000 or so.
  */
 public final class FaultyHost {
 
@@ -52,6 +52,7 @@ public final class FaultyHost {
         switch (fault) {
             case "deadlock" -> deadlock();
             case "leak" -> leak();
+            case "large-leak" -> leakLargeObjects();
             case "descriptors" -> useDescriptors(20);
             case "no-descriptors" -> useDescriptors(0);
             case "busy" -> work();
@@ -103,6 +104,21 @@ public final class FaultyHost {
             } catch (OutOfMemoryError e) {
                 leaks = false;
                 for (int i = 0; i < 2_000 && sessions != null; i++) {
+                    sessions = sessions.next();
+                }
+            }
+            LockSupport.parkNanos(TICK_NANOS);
+        }
+    }
+
+    /** Leaks arrays that leave a quarter of each region of G1 empty, and goes on after each {@link OutOfMemoryError}. */
+    private static void leakLargeObjects() {
+        Session sessions = null;
+        while (true) {
+            try {
+                sessions = new Session(new byte[400_000], sessions);
+            } catch (OutOfMemoryError e) {
+                for (int i = 0; i < 8 && sessions != null; i++) {
                     sessions = sessions.next();
                 }
             }

@@ -98,6 +98,13 @@ class JvmFaultsTest {
     }
 
     @Test
+    void aLeakOfLargeObjectsRaisesTheHeapCheckAlthoughG1CountsTheirGapsAsFree() {
+        Node node = start("large-leak", List.of("-XX:+UseG1GC"));
+
+        assertThat(awaitDegraded(node, "outrigger-heap")).contains("Gaps between large objects take the rest.");
+    }
+
+    @Test
     @Tag("soak")
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void aBusyHeapRaisesNothingInTenMinutesWithEachCollector() {

@@ -156,13 +156,22 @@ public final class DescriptorCheck extends JvmFaultCheck {
         private UnixOperatingSystemMXBean bean() {
             if (bean == null) {
                 requireJdkManagement();
-                if (!(ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix)) {
+                if (!(operatingSystem() instanceof UnixOperatingSystemMXBean unix)) {
                     throw new UnsupportedOperationException("not Unix");
                 }
                 isLinux = unix.getName().equals("Linux");
                 bean = unix;
             }
             return bean;
+        }
+
+        private static Object operatingSystem() {
+            try {
+                return ManagementFactory.getOperatingSystemMXBean();
+            } catch (RuntimeException | InternalError | LinkageError e) {
+                // The bean reads the cgroups of the process, and early builds of Java 17 fail with some of them.
+                throw new UnsupportedOperationException(e);
+            }
         }
     }
 }

@@ -77,9 +77,11 @@ public final class HeapCheck extends JvmFaultCheck {
         return proven ? describe(usage) : HealthResult.healthy();
     }
 
+    // The first use of + initialises classes of the JDK, which would stay broken if that failed for lack of memory.
+    @SuppressWarnings("UnnecessaryStringBuilder")
     private static HealthResult describe(HeapUsage usage) {
-        // No +, since its first use initialises classes of the JDK, which would stay broken if that failed for lack of memory.
-        String message = new StringBuilder(usage.isOldGeneration() ? "The old generation of the heap" : "The heap")
+        boolean isOld = usage.part() == HeapUsage.Part.OLD_GENERATION;
+        String message = new StringBuilder(isOld ? "The old generation of the heap" : "The heap")
                 .append(" is still ")
                 .append(Math.round(usage.ratio() * 100))
                 .append("% full after garbage collections, with ")
@@ -87,6 +89,7 @@ public final class HeapCheck extends JvmFaultCheck {
                 .append(" of ")
                 .append(usage.maxBytes() / MEBIBYTE)
                 .append(" MiB in use.")
+                .append(usage.part() == HeapUsage.Part.USABLE ? " Gaps between large objects take the rest." : "")
                 .toString();
         return HealthResult.unhealthy(message)
                 .withDetail("used_after_gc_bytes", usage.usedBytes())

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the {@link HeapUsage} of this JVM, and knows how the collectors differ. For one thread at a time. */
 final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
@@ -33,12 +34,19 @@ final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
     /** The old generations that cannot grow to the whole heap. Once they are full, each collection is a full one. */
     private static final Set<String> FIXED_OLD_GENERATIONS = Set.of("PS Old Gen", "Tenured Gen");
 
+    /** A collection that frees less of the heap was in vain. G1's young generation has at least this share while there is room for it. */
+    private static final double LEAST_GAIN = 0.05;
+
     private List<GarbageCollectorMXBean> collectors = List.of();
+    private long[] counts = new long[0];
+    private @Nullable GarbageCollectorMXBean shenandoahPauses;
+    private long pauses;
     private List<MemoryPoolMXBean> pools = List.of();
     private boolean isOldGeneration;
     private long maxBytes;
     private long collections;
     private long leastUsedBytes;
+    private long usableBytes;
 
     /**
      * Returns nothing if the JVM cannot be asked yet.
@@ -55,23 +63,40 @@ final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
             findBeans();
         }
         long count = 0;
-        for (GarbageCollectorMXBean collector : collectors) {
-            count += collector.getCollectionCount();
+        boolean allHaveRun = true;
+        for (int i = 0; i < counts.length; i++) {
+            long own = collectors.get(i).getCollectionCount();
+            allHaveRun &= own != counts[i];
+            counts[i] = own;
+            count += own;
         }
         if (count != collections) {
-            leastUsedBytes = usedAfterLastCollection();
+            if (isOldGeneration) {
+                // The first full collection may come when the JVM thrashes, and then has no time to load the many classes of a GcInfo.
+                leastUsedBytes = pools.get(0).getCollectionUsage().getUsed();
+            } else {
+                // The first counts cover the whole life of the JVM, and say nothing about the present.
+                readLastCollections(hasStoppedForWholeHeap(count - collections, allHaveRun) && collections > 0);
+            }
             collections = count;
         }
         // A concurrent collection also leaves what was allocated while it ran, and other collections may have freed more since.
         leastUsedBytes = Math.min(leastUsedBytes, usedNow());
-        return Optional.of(new HeapUsage(collections, leastUsedBytes, maxBytes, isOldGeneration));
+        HeapUsage.Part part = isOldGeneration
+                ? HeapUsage.Part.OLD_GENERATION
+                : usableBytes < maxBytes ? HeapUsage.Part.USABLE : HeapUsage.Part.WHOLE_HEAP;
+        return Optional.of(new HeapUsage(collections, leastUsedBytes, usableBytes, part));
     }
 
     private void findBeans() {
         List<GarbageCollectorMXBean> known = new ArrayList<>();
         for (var bean : ManagementFactory.getGarbageCollectorMXBeans()) {
-            if (COLLECTORS.contains(bean.getName()) && bean instanceof GarbageCollectorMXBean collector) {
-                known.add(collector);
+            if (bean instanceof GarbageCollectorMXBean collector) {
+                if (COLLECTORS.contains(collector.getName())) {
+                    known.add(collector);
+                } else if (collector.getName().equals("Shenandoah Pauses")) {
+                    shenandoahPauses = collector;
+                }
             }
         }
         if (known.isEmpty()) {
@@ -89,25 +114,53 @@ final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
                 pools.add(pool);
             }
         }
+        usableBytes = maxBytes;
+        counts = new long[known.size()];
         collectors = known;
     }
 
-    private long usedAfterLastCollection() {
-        if (isOldGeneration) {
-            // The first full collection may come when the JVM thrashes, and then has no time to load the many classes of a GcInfo.
-            return pools.get(0).getCollectionUsage().getUsed();
+    /**
+     * Tells whether the collections since the last call look like the answer to failed allocations. The beans tell the cause only to a
+     * listener, which would outlive the check. G1 then makes both young and full collections, where {@code System.gc()} makes only a full
+     * one. Shenandoah then collects in a single pause, where its concurrent cycles have two or more. ZGC counts gaps as used anyway.
+     */
+    private boolean hasStoppedForWholeHeap(long newCollections, boolean allHaveRun) {
+        if (shenandoahPauses == null) {
+            return allHaveRun && collectors.get(0).getName().startsWith("G1");
         }
+        long before = pauses;
+        pauses = shenandoahPauses.getCollectionCount();
+        return pauses - before < 2 * newCollections;
+    }
+
+    /**
+     * G1 and Shenandoah count the gap at the end of a region as free, so large objects can exhaust a heap that seems two thirds full. If
+     * failed allocations have forced collections in vain, the heap holds no more than was in use before them.
+     */
+    private void readLastCollections(boolean forced) {
         GcInfo last = null;
+        long mostBefore = 0;
+        boolean inVain = forced;
         for (GarbageCollectorMXBean collector : collectors) {
             GcInfo info = collector.getLastGcInfo();
+            if (info != null && inVain) {
+                long before = used(info.getMemoryUsageBeforeGc());
+                mostBefore = Math.max(mostBefore, before);
+                inVain = before - used(info.getMemoryUsageAfterGc()) < LEAST_GAIN * maxBytes;
+            }
             if (info != null && (last == null || info.getEndTime() >= last.getEndTime())) {
                 last = info;
             }
         }
-        Map<String, MemoryUsage> after = last == null ? Map.of() : last.getMemoryUsageAfterGc();
+        leastUsedBytes = last == null ? 0 : used(last.getMemoryUsageAfterGc());
+        boolean hasGaps = inVain && leastUsedBytes > maxBytes / 2 && mostBefore < (1 - LEAST_GAIN) * maxBytes;
+        usableBytes = hasGaps ? mostBefore : maxBytes;
+    }
+
+    private long used(Map<String, MemoryUsage> usages) {
         long used = 0;
         for (MemoryPoolMXBean pool : pools) {
-            MemoryUsage usage = after.get(pool.getName());
+            MemoryUsage usage = usages.get(pool.getName());
             used += usage == null ? 0 : usage.getUsed();
         }
         return used;

@@ -15,7 +15,7 @@ class HeapCheckTest {
     private static final long MEBIBYTE = 1024 * 1024;
 
     private final ManualClock clock = new ManualClock();
-    private HeapUsage usage = new HeapUsage(0, 0, 100 * MEBIBYTE, false);
+    private HeapUsage usage = new HeapUsage(0, 0, 100 * MEBIBYTE, HeapUsage.Part.WHOLE_HEAP);
     private final HeapCheck check = new HeapCheck(0.9, Duration.ofSeconds(30), clock, () -> Optional.of(usage));
 
     @Test
@@ -105,7 +105,7 @@ class HeapCheckTest {
     }
 
     private HeapCheckTest collect(int percentLeft) {
-        usage = new HeapUsage(usage.collections() + 1, percentLeft * MEBIBYTE, usage.maxBytes(), false);
+        usage = new HeapUsage(usage.collections() + 1, percentLeft * MEBIBYTE, usage.maxBytes(), HeapUsage.Part.WHOLE_HEAP);
         return this;
     }
 

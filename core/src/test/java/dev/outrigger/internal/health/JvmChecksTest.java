@@ -470,7 +470,7 @@ class JvmChecksTest {
                         0.9,
                         HeapCheck.DEFAULT_DURATION,
                         clock,
-                        () -> Optional.of(new HeapUsage(++collections, heapUsed, 100, false))),
+                        () -> Optional.of(new HeapUsage(++collections, heapUsed, 100, HeapUsage.Part.WHOLE_HEAP))),
                 new DescriptorCheck(0.9, clock, descriptors),
                 this::storeOf,
                 directory.resolve("mountinfo"),
