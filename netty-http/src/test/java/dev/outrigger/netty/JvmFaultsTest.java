@@ -80,7 +80,9 @@ class JvmFaultsTest {
         assertThat(results.get(deadlock))
                 .contains("2 threads are deadlocked: 'flusher', 'compactor'.", "FaultyHost.flush", "FaultyHost.compact");
         assertThat(results.get(few)).contains(" of its 1000 file descriptors.");
-        assertThat(results.get(none)).containsPattern("no file descriptor left| of its 1000 file descriptors");
+        assertThat(results.get(none))
+                .containsPattern("no file descriptor left| of its 1000 file descriptors")
+                .contains("are files in /dev, such as /dev/null.");
         assertThat(raisedChecks(deadlock)).containsExactly("outrigger-deadlock");
         assertThat(raisedChecks(few)).containsExactly("outrigger-descriptors");
         assertThat(raisedChecks(none)).containsExactly("outrigger-descriptors");

@@ -149,7 +149,7 @@ public enum BuiltInProblem {
     DESCRIPTORS(
             CheckReport.REASON_PREFIX + "outrigger-descriptors",
             "The process uses almost all the file descriptors that it may have. Without one, it can neither open a file nor accept a connection.",
-            "the check in `/health`, which has the numbers.",
+            "the check in `/health`, which on Linux says what most of them refer to.",
             "If the number keeps growing, something does not close its files or connections, so report that and restart the node. Otherwise raise the limit of open files."),
 
     DISK(

@@ -6,7 +6,9 @@ import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,14 +23,18 @@ public final class DescriptorCheck extends JvmFaultCheck {
 
     static final Duration REUSE_OF_LONG_COUNT = Duration.ofSeconds(45);
 
+    /** The lowest limit that is common. It stands in while the real one cannot be read. */
+    private static final long ASSUMED_LIMIT = 1024;
+
     private final double maxRatio;
     private final LongSupplier nanoTime;
     private final Source source;
 
-    /** Guarded by this, as is the next field. */
+    /** Guarded by this, as are the next fields. */
     private long listed;
 
     private long listedAt;
+    private long limit = ASSUMED_LIMIT;
 
     /** What the operating system says about the descriptors of the process. */
     interface Source {
@@ -43,6 +49,9 @@ public final class DescriptorCheck extends JvmFaultCheck {
 
         /** Returns the limit, which is not positive if there is none. */
         long limit();
+
+        /** Returns a sentence about what most of so many descriptors refer to, if the system tells. It needs no descriptor. */
+        Optional<String> describeTargets(long open);
     }
 
     public DescriptorCheck(double maxRatio, LongSupplier nanoTime) {
@@ -82,7 +91,7 @@ public final class DescriptorCheck extends JvmFaultCheck {
         if (quick == 0 && source.areExhausted()) {
             return exhausted();
         }
-        long limit = source.limit();
+        limit = source.limit();
         if (limit <= 0) {
             throw new UnsupportedOperationException("no limit");
         }
@@ -100,10 +109,9 @@ public final class DescriptorCheck extends JvmFaultCheck {
         if (ratio <= maxRatio) {
             return HealthResult.healthy();
         }
-        return HealthResult.unhealthy("The process uses " + open + " of its " + limit + " file descriptors.")
+        return failure("The process uses " + open + " of its " + limit + " file descriptors.", open)
                 .withDetail("open_descriptors", open)
-                .withDetail("max_descriptors", limit)
-                .withAction(BuiltInProblem.DESCRIPTORS.action());
+                .withDetail("max_descriptors", limit);
     }
 
     private long countByListing() {
@@ -118,12 +126,21 @@ public final class DescriptorCheck extends JvmFaultCheck {
     private HealthResult exhausted() {
         setReading(1);
         listed = 0;
-        return HealthResult.unhealthy(
-                        "The process has no file descriptor left, so it can neither open a file nor accept a connection.")
+        return failure("The process has no file descriptor left, so it can neither open a file nor accept a connection.", limit);
+    }
+
+    private HealthResult failure(String message, long open) {
+        Optional<String> targets = source.describeTargets(open);
+        return HealthResult.unhealthy(targets.isPresent() ? message + " " + targets.get() : message)
                 .withAction(BuiltInProblem.DESCRIPTORS.action());
     }
 
     private static final class ThisProcess implements Source {
+
+        private static final String LINKS = "/proc/self/fd";
+
+        /** Created early, since loading its class may need a descriptor. */
+        private final DescriptorTargets targets = new DescriptorTargets(Path.of(LINKS));
 
         private @Nullable UnixOperatingSystemMXBean bean;
         private boolean isLinux;
@@ -137,7 +154,7 @@ public final class DescriptorCheck extends JvmFaultCheck {
         public long quickCount() {
             try {
                 // Since Linux 6.2, the size of this directory is the number of its entries. Before, it is 0.
-                return isLinux ? new File("/proc/self/fd").length() : 0;
+                return isLinux ? new File(LINKS).length() : 0;
             } catch (SecurityException e) {
                 return 0;
             }
@@ -151,6 +168,11 @@ public final class DescriptorCheck extends JvmFaultCheck {
         @Override
         public long limit() {
             return bean().getMaxFileDescriptorCount();
+        }
+
+        @Override
+        public Optional<String> describeTargets(long open) {
+            return targets.describe(open);
         }
 
         private UnixOperatingSystemMXBean bean() {

@@ -46,7 +46,7 @@ final class DescriptorTargets {
         }
         return largest == null
                 ? Optional.empty()
-                : Optional.of("About " + 100 * counts.getOrDefault(largest, 0) / samples + "% of them are " + largest
+                : Optional.of("About " + 100 * counts.getOrDefault(largest, 0) / samples + "% of the open ones are " + largest
                         + examples.get(largest) + ".");
     }
 

@@ -7,6 +7,7 @@ import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
 import dev.outrigger.testing.ManualClock;
 import dev.outrigger.testing.NeedsUnix;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DescriptorCheckTest {
@@ -117,6 +118,11 @@ class DescriptorCheckTest {
         @Override
         public long limit() {
             return limit;
+        }
+
+        @Override
+        public Optional<String> describeTargets(long open) {
+            return Optional.empty();
         }
     }
 }

@@ -28,7 +28,7 @@ final class DescriptorTargetsTest {
         open(20, 100, number -> "/data/spool/" + number + ".tmp");
 
         assertThat(new DescriptorTargets(links).describe(100))
-                .hasValue("About 80% of them are files in /data/spool, such as /data/spool/99.tmp.");
+                .hasValue("About 80% of the open ones are files in /data/spool, such as /data/spool/99.tmp.");
     }
 
     @Test
@@ -36,7 +36,7 @@ final class DescriptorTargetsTest {
         open(0, 300, number -> "/opt/lib/" + number + ".jar");
         open(400, 1300, number -> "socket:[" + number + "]");
 
-        assertThat(new DescriptorTargets(links).describe(1300)).hasValue("About 75% of them are sockets.");
+        assertThat(new DescriptorTargets(links).describe(1300)).hasValue("About 75% of the open ones are sockets.");
     }
 
     @Test
