@@ -19,7 +19,8 @@ class DiskCheckTest {
 
     @Test
     void aVolumeBelowTheHostsLimitFailsAndIsNamed() throws IOException {
-        HealthResult result = DiskCheck.of(directory).minFreeBytes(Long.MAX_VALUE).check();
+        HealthResult result =
+                DiskCheck.of(directory).minFreeBytes(Long.MAX_VALUE).check();
 
         assertThat(result.status()).isEqualTo(HealthStatus.UNHEALTHY);
         assertThat(result.message().orElseThrow()).startsWith("The volume of " + directory + " has only ");

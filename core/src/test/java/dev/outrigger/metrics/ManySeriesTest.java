@@ -44,10 +44,11 @@ class ManySeriesTest {
         scrape(source);
 
         assertThat(log.messages())
-                .containsExactly("WARN The MBeans db:* give 10101 series, which slow down each scrape and fill Prometheus."
-                        + " The largest part, 9101 series, comes from the MBeans db:type=Table,*, such as"
-                        + " db:type=Table,name=wide. If you do not need it, exclude it with JmxSource.excluding or the"
-                        + " agent's setting exclude-mbeans.");
+                .containsExactly(
+                        "WARN The MBeans db:* give 10101 series, which slow down each scrape and fill Prometheus."
+                                + " The largest part, 9101 series, comes from the MBeans db:type=Table,*, such as"
+                                + " db:type=Table,name=wide. If you do not need it, exclude it with JmxSource.excluding or the"
+                                + " agent's setting exclude-mbeans.");
     }
 
     @Test
@@ -57,10 +58,11 @@ class ManySeriesTest {
         scrape(JmxSource.of(server, "db:*"));
 
         assertThat(log.messages())
-                .containsExactly("WARN The MBeans db:* give 10101 series, which slow down each scrape and fill Prometheus."
-                        + " The largest part, 10000 series, comes from the rows or items of the attribute views of the"
-                        + " MBeans db:*, such as db:group=views,name=pages. If you do not need it, exclude it with"
-                        + " JmxSource.excludingAttributes or the agent's setting exclude-attributes.");
+                .containsExactly(
+                        "WARN The MBeans db:* give 10101 series, which slow down each scrape and fill Prometheus."
+                                + " The largest part, 10000 series, comes from the rows or items of the attribute views of the"
+                                + " MBeans db:*, such as db:group=views,name=pages. If you do not need it, exclude it with"
+                                + " JmxSource.excludingAttributes or the agent's setting exclude-attributes.");
     }
 
     @Test

@@ -219,7 +219,9 @@ final class SidecarConfig {
     /** Returns the routes that the host has enabled, and those of the setting {@code diagnostics} if no stranger could call them. */
     Set<OptionalRoute> routesInEffect() {
         Set<OptionalRoute> routes = EnumSet.copyOf(enabledRoutes);
-        if (operatorWantsDiagnostics && !routes.containsAll(DIAGNOSTIC_ROUTES) && access.allowsDiagnostics(allListeners())) {
+        if (operatorWantsDiagnostics
+                && !routes.containsAll(DIAGNOSTIC_ROUTES)
+                && access.allowsDiagnostics(allListeners())) {
             routes.addAll(DIAGNOSTIC_ROUTES);
         }
         return routes;

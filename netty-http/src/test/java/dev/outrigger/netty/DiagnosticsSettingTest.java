@@ -91,13 +91,18 @@ final class DiagnosticsSettingTest {
 
     @Test
     void aRefusedSettingLeavesTheRoutesOfTheHost() {
-        builder.enable(OptionalRoute.ADMIN_THREADS).settings(diagnostics("true")).listen("0.0.0.0", 0);
+        builder.enable(OptionalRoute.ADMIN_THREADS)
+                .settings(diagnostics("true"))
+                .listen("0.0.0.0", 0);
         assertThat(served()).containsExactly("/admin/threads");
     }
 
     @Test
     void theSettingDoesNotWarnIfTheHostHasEnabledThemAll() {
-        builder.enableDiagnostics().insecureWrites().settings(diagnostics("true")).listen("0.0.0.0", 0);
+        builder.enableDiagnostics()
+                .insecureWrites()
+                .settings(diagnostics("true"))
+                .listen("0.0.0.0", 0);
         try (LogCapture log = LogCapture.of("outrigger.sidecar", Level.WARN)) {
             assertThat(served()).isEqualTo(ROUTES);
             assertThat(log.lines()).noneMatch(line -> line.contains(WARNING));

@@ -35,7 +35,8 @@ final class EvidenceTest {
     void theNextProcessNamesTheThreadThatHeldTheLock() throws Exception {
         killAfterEvidence(ChildJvm.of(HungNode.class, directory));
 
-        try (OpsSidecar next = builder(directory).enable(OptionalRoute.ADMIN_THREADS).start()) {
+        try (OpsSidecar next =
+                builder(directory).enable(OptionalRoute.ADMIN_THREADS).start()) {
             assertThat(text(next))
                     .startsWith("Evidence 1 of 1: liveness at ")
                     .containsSubsequence(
@@ -52,11 +53,12 @@ final class EvidenceTest {
     @Test
     @Tag("slow")
     void aNodeWithAnAlmostFullHeapStoresItsEvidenceAndLivesOn() throws Exception {
-        killAfterEvidence(ChildJvm.of(CrowdedNode.class, directory)
-                .options("-Xmx64m", "-XX:+ExitOnOutOfMemoryError"));
+        killAfterEvidence(ChildJvm.of(CrowdedNode.class, directory).options("-Xmx64m", "-XX:+ExitOnOutOfMemoryError"));
 
         try (OpsSidecar next = builder(directory).enableDiagnostics().start()) {
-            assertThat(text(next)).containsPattern("Heap: [56]\\d of 6\\d MiB used").contains("\"idle-0\"");
+            assertThat(text(next))
+                    .containsPattern("Heap: [56]\\d of 6\\d MiB used")
+                    .contains("\"idle-0\"");
         }
     }
 
@@ -84,14 +86,19 @@ final class EvidenceTest {
                         .drainDelay(Duration.ZERO)
                         .enableDiagnostics()
                         .start()) {
-            assertThat(Http.status(withoutThreads.address().getPort(), "/admin/evidence")).isEqualTo(404);
-            assertThat(Http.status(withoutFile.address().getPort(), "/admin/evidence")).isEqualTo(404);
+            assertThat(Http.status(withoutThreads.address().getPort(), "/admin/evidence"))
+                    .isEqualTo(404);
+            assertThat(Http.status(withoutFile.address().getPort(), "/admin/evidence"))
+                    .isEqualTo(404);
         }
     }
 
     @Test
     void aFailureJustBeforeTheShutdownIsStoredButNoOrderlyEnd() {
-        builder(directory).check("engine", QUICK.timeout(Duration.ofMinutes(1)), HealthResult::healthy).start().close();
+        builder(directory)
+                .check("engine", QUICK.timeout(Duration.ofMinutes(1)), HealthResult::healthy)
+                .start()
+                .close();
         assertThat(directory).isDirectoryNotContaining("glob:**evidence*");
 
         try (OpsSidecar sidecar = builder(directory)
@@ -104,14 +111,16 @@ final class EvidenceTest {
 
     private void killAfterEvidence(ChildJvm jvm) {
         try (Running node = Running.start(directory, "node", jvm.command())) {
-            await().atMost(Duration.ofMinutes(2)).until(() -> !node.isAlive() || Files.exists(directory.resolve("outrigger-evidence-1-first.json")));
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> !node.isAlive() || Files.exists(directory.resolve("outrigger-evidence-1-first.json")));
             assertThat(node.isAlive()).as(node::output).isTrue();
             node.kill();
         }
     }
 
     private static String text(OpsSidecar sidecar) {
-        return Http.get(sidecar.address().getPort(), "/admin/evidence", "Accept", "text/plain").body();
+        return Http.get(sidecar.address().getPort(), "/admin/evidence", "Accept", "text/plain")
+                .body();
     }
 
     private static OpsSidecarBuilder builder(Path directory) {

@@ -39,8 +39,8 @@ class FullVolumeTest {
         assertThat(trial.code()).as(trial.output()).isZero();
 
         int port = FreePorts.next();
-        Process node = new ProcessBuilder(
-                        onSmallVolume(volume, ChildJvm.of(Node.class, port, volume).command()))
+        Process node = new ProcessBuilder(onSmallVolume(
+                        volume, ChildJvm.of(Node.class, port, volume).command()))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -48,8 +48,8 @@ class FullVolumeTest {
             String message = "The volume of " + volume.resolve("run") + " has only 0.0 MiB of 8.0 MiB free";
             await().atMost(LIMIT)
                     .ignoreExceptions()
-                    .untilAsserted(() ->
-                            assertThat(Http.get(port, "/health").body()).contains("outrigger-disk", message));
+                    .untilAsserted(
+                            () -> assertThat(Http.get(port, "/health").body()).contains("outrigger-disk", message));
 
             for (String probe : List.of("/livez", "/readyz", "/startup", "/health/quick")) {
                 assertThat(Http.status(port, probe)).as(probe).isEqualTo(200);

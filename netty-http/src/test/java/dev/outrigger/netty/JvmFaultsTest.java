@@ -49,7 +49,8 @@ class JvmFaultsTest {
 
         /** Waits until the sidecar has started, which is when the fault begins. */
         int port() {
-            Matcher port = await(name).pollDelay(Duration.ZERO).until(() -> PORT.matcher(process.output()), Matcher::find);
+            Matcher port =
+                    await(name).pollDelay(Duration.ZERO).until(() -> PORT.matcher(process.output()), Matcher::find);
             return Integer.parseInt(port.group(1));
         }
 
@@ -78,7 +79,8 @@ class JvmFaultsTest {
                 Map.of(deadlock, "outrigger-deadlock", few, "outrigger-descriptors", none, "outrigger-descriptors"));
 
         assertThat(results.get(deadlock))
-                .contains("2 threads are deadlocked: 'flusher', 'compactor'.", "FaultyHost.flush", "FaultyHost.compact");
+                .contains(
+                        "2 threads are deadlocked: 'flusher', 'compactor'.", "FaultyHost.flush", "FaultyHost.compact");
         assertThat(results.get(few)).contains(" of its 1000 file descriptors.");
         assertThat(results.get(none))
                 .containsPattern("no file descriptor left| of its 1000 file descriptors")
@@ -114,10 +116,13 @@ class JvmFaultsTest {
         nodes.forEach(Node::port);
         long start = System.nanoTime();
 
-        await().pollInterval(Duration.ofSeconds(2)).atMost(Duration.ofMinutes(12)).until(() -> {
-            nodes.forEach(node -> assertThat(raisedChecks(node)).as(node.name()).isEmpty());
-            return since(start).toMinutes() >= 10;
-        });
+        await().pollInterval(Duration.ofSeconds(2))
+                .atMost(Duration.ofMinutes(12))
+                .until(() -> {
+                    nodes.forEach(node ->
+                            assertThat(raisedChecks(node)).as(node.name()).isEmpty());
+                    return since(start).toMinutes() >= 10;
+                });
 
         for (Node node : nodes) {
             assertThat(node.get("/metrics")).as(node.name()).containsPattern("outrigger_heap_after_gc_ratio 0\\.[1-9]");
@@ -132,7 +137,9 @@ class JvmFaultsTest {
         }
         for (String mode : List.of("satb", "generational")) {
             String option = "-XX:ShenandoahGCMode=" + mode;
-            if (Running.toEnd(ChildJvm.java("-XX:+UseShenandoahGC", option, "-version"), "").code() == 0) {
+            if (Running.toEnd(ChildJvm.java("-XX:+UseShenandoahGC", option, "-version"), "")
+                            .code()
+                    == 0) {
                 all.add(List.of("-XX:+UseShenandoahGC", option));
             }
         }
@@ -156,7 +163,8 @@ class JvmFaultsTest {
     private static Map<Node, String> awaitDegraded(Map<Node, String> checks) {
         Map<Node, CompletableFuture<String>> pending = new LinkedHashMap<>();
         checks.forEach((node, check) -> pending.put(
-                node, CompletableFuture.supplyAsync(() -> awaitDegraded(node, check), task -> new Thread(task).start())));
+                node,
+                CompletableFuture.supplyAsync(() -> awaitDegraded(node, check), task -> new Thread(task).start())));
         Map<Node, String> results = new LinkedHashMap<>();
         pending.forEach((node, result) -> results.put(node, result.join()));
         return results;
@@ -177,7 +185,10 @@ class JvmFaultsTest {
             }
             return result;
         } catch (ConditionTimeoutException e) {
-            throw new AssertionError(node.name() + " has not raised " + check + ":\n" + node.process().output(), e);
+            throw new AssertionError(
+                    node.name() + " has not raised " + check + ":\n"
+                            + node.process().output(),
+                    e);
         }
     }
 
@@ -186,7 +197,9 @@ class JvmFaultsTest {
     }
 
     private static List<String> raisedChecks(Node node) {
-        return CHECKS.stream().filter(check -> degraded(node, check).isPresent()).toList();
+        return CHECKS.stream()
+                .filter(check -> degraded(node, check).isPresent())
+                .toList();
     }
 
     private static Optional<String> degraded(Node node, String check) {

@@ -146,7 +146,8 @@ class NamedShardsInClusterTest {
 
     @Test
     void aMemberThatWaitsForItsRecoverySaysSoAndHoldsTheRestartOfOthers() throws InterruptedException {
-        AtomicReference<NamedShard> moving = new AtomicReference<>(NamedShard.of("b").recovering(1, 4));
+        AtomicReference<NamedShard> moving =
+                new AtomicReference<>(NamedShard.of("b").recovering(1, 4));
         try (OpsSidecar peer = start(node().shards(ShardProvider.named(() -> List.of(MOVABLE, moving.get())))
                 .shardRule(ShardRule.afterRecovery())
                 .cluster(new FakeCluster()))) {

@@ -112,9 +112,11 @@ record Evidence(
         json.field("at", at)
                 .field("started_at", startedAt)
                 .strings("causes", causes)
-                .object("heap", bytes -> bytes.field("used_bytes", heap.used)
-                        .field("committed_bytes", heap.committed)
-                        .field("max_bytes", heap.max));
+                .object(
+                        "heap",
+                        bytes -> bytes.field("used_bytes", heap.used)
+                                .field("committed_bytes", heap.committed)
+                                .field("max_bytes", heap.max));
         health.write(json);
         json.field("omitted_threads", omittedThreads).objects("threads", threads.threads(), ThreadsRoute::write);
     }

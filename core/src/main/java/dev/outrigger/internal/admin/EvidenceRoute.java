@@ -74,9 +74,11 @@ final class EvidenceRoute {
     private static Response respond(Request request, Stored stored) {
         CompleteResponse response = ThreadsRoute.prefersText(request.headers("Accept"))
                 ? Response.text(200, text(stored))
-                : Response.json(200, JsonWriter.object(json -> json.objects(
-                                "evidence", stored.evidence, (fields, evidence) -> evidence.write(fields))
-                        .strings("warnings", stored.warnings)));
+                : Response.json(
+                        200,
+                        JsonWriter.object(json -> json.objects(
+                                        "evidence", stored.evidence, (fields, evidence) -> evidence.write(fields))
+                                .strings("warnings", stored.warnings)));
         return response.withHeader("Vary", "Accept");
     }
 

@@ -106,7 +106,8 @@ record FlightRecording(Recording recording, boolean gcRoots) implements AutoClos
             if (freeHeapBytes() < MIN_FREE_HEAP_BYTES) {
                 throw Problem.of(
                                 503,
-                                "The heap has less than " + (MIN_FREE_HEAP_BYTES >> 20) + " MiB free, so a recording could"
+                                "The heap has less than " + (MIN_FREE_HEAP_BYTES >> 20)
+                                        + " MiB free, so a recording could"
                                         + " make the node run out of memory. Use POST /admin/histogram, or record after"
                                         + " a restart, while the heap grows.")
                         .asException();
@@ -164,7 +165,8 @@ record FlightRecording(Recording recording, boolean gcRoots) implements AutoClos
     private Path stopInto(Path file) throws IOException {
         try {
             if (gcRoots) {
-                // The recorder reports only samples that have survived a collection, and with ZGC only a full one counts.
+                // The recorder reports only samples that have survived a collection, and with ZGC only a full one
+                // counts.
                 System.gc();
             }
             recording.stop();

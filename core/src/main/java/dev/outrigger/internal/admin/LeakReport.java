@@ -135,7 +135,8 @@ final class LeakReport {
     }
 
     private static String text(Collection<List<Sample>> groups) {
-        StringBuilder text = new StringBuilder("Samples of the objects that were allocated during the recording and are")
+        StringBuilder text = new StringBuilder(
+                        "Samples of the objects that were allocated during the recording and are")
                 .append(" still in use. A leak usually has the most samples, and comes first.\n");
         groups.stream()
                 .sorted(Comparator.comparingInt(group -> -group.size()))

@@ -72,7 +72,9 @@ final class LoggerOperations {
 
     private static Operation operation() {
         return Operation.of("diagnostics")
-                .error(501, "SLF4J is bound to none of Logback, Log4j 2 and java.util.logging, or that cannot be used.");
+                .error(
+                        501,
+                        "SLF4J is bound to none of Logback, Log4j 2 and java.util.logging, or that cannot be used.");
     }
 
     private static JsonSchema change() {

@@ -11,7 +11,8 @@ final class ProfilingPermit {
     /** @throws dev.outrigger.http.ProblemException with 409 if another request has the permit */
     void acquire() {
         if (!taken.compareAndSet(false, true)) {
-            throw Problem.of(409, "A recording or a class histogram is being made already. Try again when it has ended.")
+            throw Problem.of(
+                            409, "A recording or a class histogram is being made already. Try again when it has ended.")
                     .asException();
         }
     }

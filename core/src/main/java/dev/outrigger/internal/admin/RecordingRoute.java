@@ -74,13 +74,14 @@ final class RecordingRoute implements Handler {
                         + " exceptions, because they often contain secrets. With gc_roots, its end pauses the process"
                         + " for a full garbage collection and a search of up to "
                         + FlightRecording.MAX_SEARCH_SECONDS + " seconds. Probes get no answer during the pause.")
-                .requestBody(JsonSchema.object()
-                        .field("seconds", JsonSchema.integer(1, MAX_SECONDS), "How long to record.")
-                        .optional(
-                                "gc_roots",
-                                JsonSchema.bool(),
-                                "Whether to record where the old objects were allocated, and what holds them. Only"
-                                        + " objects that are allocated during the recording are sampled. Default: false."))
+                .requestBody(
+                        JsonSchema.object()
+                                .field("seconds", JsonSchema.integer(1, MAX_SECONDS), "How long to record.")
+                                .optional(
+                                        "gc_roots",
+                                        JsonSchema.bool(),
+                                        "Whether to record where the old objects were allocated, and what holds them. Only"
+                                                + " objects that are allocated during the recording are sampled. Default: false."))
                 .responses(200, description, RunningRecording.MEDIA_TYPE, JsonSchema.bytes())
                 .responses(200, description, Response.TEXT, JsonSchema.string())
                 .error(400, "The body is malformed, or seconds is missing or out of range.")
@@ -102,7 +103,8 @@ final class RecordingRoute implements Handler {
     public Response handle(Request request) throws Exception {
         Options options = JsonBody.read(
                 request,
-                body -> new Options(seconds(body), body.optionalBoolean("gc_roots").orElse(false)));
+                body -> new Options(
+                        seconds(body), body.optionalBoolean("gc_roots").orElse(false)));
         if (ModuleLayer.boot().findModule("jdk.jfr").isEmpty()) {
             throw unavailable();
         }
@@ -124,7 +126,8 @@ final class RecordingRoute implements Handler {
 
     private static boolean prefersText(Request request) {
         List<QualityValue> ranges = QualityValue.parse(String.join(",", request.headers("Accept")));
-        return AcceptMatch.of(ranges, "text/plain").isPreferredOver(AcceptMatch.of(ranges, RunningRecording.MEDIA_TYPE));
+        return AcceptMatch.of(ranges, "text/plain")
+                .isPreferredOver(AcceptMatch.of(ranges, RunningRecording.MEDIA_TYPE));
     }
 
     private static FlightRecording start(boolean gcRoots) throws IOException, ParseException {

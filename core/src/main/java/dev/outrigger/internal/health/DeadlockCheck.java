@@ -140,7 +140,8 @@ public final class DeadlockCheck extends JvmFaultCheck {
             }
         }
         String others = listed < ids.size() ? " and " + (ids.size() - listed) + " more" : "";
-        return HealthResult.unhealthy(ids.size() + " threads are deadlocked: " + String.join(", ", names) + others + ".")
+        return HealthResult.unhealthy(
+                        ids.size() + " threads are deadlocked: " + String.join(", ", names) + others + ".")
                 .withDetail(THREADS_DETAIL, details)
                 .withAction(BuiltInProblem.DEADLOCK.action());
     }

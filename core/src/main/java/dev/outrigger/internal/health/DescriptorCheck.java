@@ -126,7 +126,9 @@ public final class DescriptorCheck extends JvmFaultCheck {
     private HealthResult exhausted() {
         setReading(1);
         listed = 0;
-        return failure("The process has no file descriptor left, so it can neither open a file nor accept a connection.", limit);
+        return failure(
+                "The process has no file descriptor left, so it can neither open a file nor accept a connection.",
+                limit);
     }
 
     private HealthResult failure(String message, long open) {

@@ -46,8 +46,8 @@ final class DescriptorTargets {
         }
         return largest == null
                 ? Optional.empty()
-                : Optional.of("About " + 100 * counts.getOrDefault(largest, 0) / samples + "% of the open ones are " + largest
-                        + examples.get(largest) + ".");
+                : Optional.of("About " + 100 * counts.getOrDefault(largest, 0) / samples + "% of the open ones are "
+                        + largest + examples.get(largest) + ".");
     }
 
     /** What is no file has a target such as {@code socket:[123]} or {@code anon_inode:[eventpoll]}. */

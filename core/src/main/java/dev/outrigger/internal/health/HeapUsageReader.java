@@ -72,7 +72,8 @@ final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
         }
         if (count != collections) {
             if (isOldGeneration) {
-                // The first full collection may come when the JVM thrashes, and then has no time to load the many classes of a GcInfo.
+                // The first full collection may come when the JVM thrashes, and then has no time to load the many
+                // classes of a GcInfo.
                 leastUsedBytes = pools.get(0).getCollectionUsage().getUsed();
             } else {
                 // The first counts cover the whole life of the JVM, and say nothing about the present.
@@ -80,7 +81,8 @@ final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
             }
             collections = count;
         }
-        // A concurrent collection also leaves what was allocated while it ran, and other collections may have freed more since.
+        // A concurrent collection also leaves what was allocated while it ran, and other collections may have freed
+        // more since.
         leastUsedBytes = Math.min(leastUsedBytes, usedNow());
         HeapUsage.Part part = isOldGeneration
                 ? HeapUsage.Part.OLD_GENERATION

@@ -54,7 +54,8 @@ final class MountTable {
                 String point = fields.get(POINT).replace("\\040", " ");
                 boolean contains = point.equals("/") || (path + "/").startsWith(point + "/");
                 // Of two mounts at one point, the later hides the earlier.
-                if (contains && (found == null || point.length() >= found.point().length())) {
+                if (contains
+                        && (found == null || point.length() >= found.point().length())) {
                     found = new Entry(point, fields.get(DEVICE), fields.get(type));
                 }
             }

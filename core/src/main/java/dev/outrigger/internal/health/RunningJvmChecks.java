@@ -25,10 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunningJvmChecks {
 
-    private static final CheckOptions OPTIONS = CheckOptions.readiness()
-            .nonCritical()
-            .interval(HeapCheck.INTERVAL)
-            .timeout(ReadingSchedule.TIMEOUT);
+    private static final CheckOptions OPTIONS =
+            CheckOptions.readiness().nonCritical().interval(HeapCheck.INTERVAL).timeout(ReadingSchedule.TIMEOUT);
 
     /** A result that has not changed causes no report, unless the latest is older than this. Its ages would mislead. */
     private static final long MAX_REPORT_AGE_NANOS = Duration.ofSeconds(50).toNanos();

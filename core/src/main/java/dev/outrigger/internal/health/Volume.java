@@ -78,7 +78,8 @@ public final class Volume {
                 attributes = Files.readAttributes(existing, BasicFileAttributes.class);
             } catch (IOException e) {
                 existing = existing.getParent();
-                // "Not a directory" has no type of its own. Any other error arises at an entry of a directory that works.
+                // "Not a directory" has no type of its own. Any other error arises at an entry of a directory that
+                // works.
                 boolean isMissing = e instanceof NoSuchFileException || e instanceof AccessDeniedException;
                 if (existing == null || (!isMissing && Files.isDirectory(existing))) {
                     throw e;

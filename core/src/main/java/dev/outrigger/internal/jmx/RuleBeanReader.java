@@ -94,7 +94,9 @@ final class RuleBeanReader {
         public Stream<String> attributes() {
             return series.stream()
                     .map(Series::leaf)
-                    .map(leaf -> leaf.path().isEmpty() ? leaf.attribute() : leaf.path().get(0));
+                    .map(leaf -> leaf.path().isEmpty()
+                            ? leaf.attribute()
+                            : leaf.path().get(0));
         }
     }
 

@@ -74,7 +74,8 @@ final class Log4jBackend implements LogBackend {
         return new TemporaryLevel() {
             @Override
             public boolean isInForce() {
-                return entry.equals(context.getConfiguration().getLoggerConfig(name)) && level.equals(entry.getExplicitLevel());
+                return entry.equals(context.getConfiguration().getLoggerConfig(name))
+                        && level.equals(entry.getExplicitLevel());
             }
 
             @Override

@@ -44,7 +44,8 @@ final class LogbackBackend implements LogBackend {
 
     private TemporaryLevel set(Logger logger, Level level) {
         Level before = logger.getLevel();
-        // A reload empties the objects of the context. So it shows also if the new file has the very level that is set here.
+        // A reload empties the objects of the context. So it shows also if the new file has the very level that is set
+        // here.
         String marker = "outrigger-level:" + logger.getName();
         context.putObject(marker, level);
         TemporaryLevel temporary = new TemporaryLevel() {

@@ -66,7 +66,9 @@ final class EvidenceRecorderTest {
 
         JsonObject evidence = process().evidence().get(0);
         assertThat(evidence.optionalStrings("causes")).hasValue(List.of("liveness"));
-        assertThat(evidence.objects("checks")).extracting(each -> each.string("name")).containsExactly("engine");
+        assertThat(evidence.objects("checks"))
+                .extracting(each -> each.string("name"))
+                .containsExactly("engine");
         assertThat(evidence.objects("threads"))
                 .extracting(each -> each.string("name"))
                 .contains(Thread.currentThread().getName());
@@ -180,7 +182,9 @@ final class EvidenceRecorderTest {
 
         assertThat(process().text()).contains("password=opal");
         for (String accept : List.of("application/json", "text/plain")) {
-            assertThat(process().forStranger(accept)).contains("IllegalStateException").doesNotContain("opal");
+            assertThat(process().forStranger(accept))
+                    .contains("IllegalStateException")
+                    .doesNotContain("opal");
         }
     }
 
@@ -252,7 +256,9 @@ final class EvidenceRecorderTest {
         Files.createDirectories(obstacle.resolve("entry"));
 
         assertThat(node.fail("hang").fail("hang").messages()).containsExactly("older");
-        assertThat(log.messages()).filteredOn(line -> line.contains("Cannot store the evidence")).hasSize(1);
+        assertThat(log.messages())
+                .filteredOn(line -> line.contains("Cannot store the evidence"))
+                .hasSize(1);
 
         FileTree.delete(obstacle);
         assertThat(node.fail("hang").messages()).containsExactly("hang");
@@ -274,7 +280,8 @@ final class EvidenceRecorderTest {
     @Test
     void aFullHeapMakesTheFileSmaller() {
         long max = 64 << 20;
-        assertThat(EvidenceFormat.bytesFor(new Evidence.Heap(max / 2, max, max))).isEqualTo(EvidenceFormat.MAX_BYTES);
+        assertThat(EvidenceFormat.bytesFor(new Evidence.Heap(max / 2, max, max)))
+                .isEqualTo(EvidenceFormat.MAX_BYTES);
         assertThat(EvidenceFormat.bytesFor(new Evidence.Heap(max, max, max))).isEqualTo(EvidenceFormat.MIN_BYTES);
     }
 

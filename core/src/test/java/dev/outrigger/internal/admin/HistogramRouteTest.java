@@ -58,8 +58,8 @@ final class HistogramRouteTest {
     @Test
     void curlGetsATableAndAProgramCanAskForJson() throws Exception {
         String table = new String(send(FakeRequest.get("/admin/histogram").header("Accept", "*/*")), UTF_8);
-        JsonObject json =
-                JsonReader.object(send(FakeRequest.get("/admin/histogram?limit=2").header("Accept", "application/json")));
+        JsonObject json = JsonReader.object(
+                send(FakeRequest.get("/admin/histogram?limit=2").header("Accept", "application/json")));
 
         assertThat(table).contains("  java.lang.String\n").hasLineCount(3 + HistogramRoute.DEFAULT_CLASSES);
         assertThat(json.objects("classes")).hasSize(2);

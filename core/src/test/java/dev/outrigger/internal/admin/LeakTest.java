@@ -69,7 +69,12 @@ final class LeakTest {
     }
 
     private void assertLeakIsNamed() throws IOException {
-        String largestGroup = read("report").lines().skip(2).takeWhile(line -> !line.isEmpty()).toList().toString();
+        String largestGroup = read("report")
+                .lines()
+                .skip(2)
+                .takeWhile(line -> !line.isEmpty())
+                .toList()
+                .toString();
         assertThat(largestGroup)
                 .containsSubsequence(
                         " samples of byte[]",

@@ -49,8 +49,8 @@ final class LevelChangesTest {
     }
 
     private void begin(String logger) {
-        LevelChanges.Owner owner =
-                new LevelChanges.Owner((operation, outcome, detail) -> audit.add(outcome + " " + detail), clock, () -> false);
+        LevelChanges.Owner owner = new LevelChanges.Owner(
+                (operation, outcome, detail) -> audit.add(outcome + " " + detail), clock, () -> false);
         changes.begin(new FakeBackend(), logger, LogLevel.OFF, Duration.ofHours(1), owner, "ann");
     }
 

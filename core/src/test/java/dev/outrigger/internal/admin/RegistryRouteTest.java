@@ -60,7 +60,7 @@ class RegistryRouteTest {
                         Route.get("/admin/threads").handledBy(HANDLER)))
                 .endsWith("""
                         {"method":"POST","path":"/ops/admin/jfr","class":"W","enabled":false,"summary":"Records the process \
-                        with Java Flight Recorder, and returns the recording","requests_total":0}]}""")
+                        with Java Flight Recorder; a search for GC roots pauses it","requests_total":0}]}""")
                 .containsOnlyOnce("/admin/threads");
     }
 }

@@ -58,7 +58,8 @@ final class SuspectThreadsTest {
                 .toList();
 
         assertThat(pool.get(0).stack()).hasSize(SuspectThreads.OTHER_FRAMES + 1).endsWith("...");
-        assertThat(pool.get(1).stack()).containsExactly("the same place as #" + pool.get(0).id());
+        assertThat(pool.get(1).stack())
+                .containsExactly("the same place as #" + pool.get(0).id());
     }
 
     /** The bits of the path choose the innermost calls, so that each path has another stack. */

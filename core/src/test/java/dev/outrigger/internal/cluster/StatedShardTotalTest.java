@@ -61,7 +61,9 @@ class StatedShardTotalTest {
     }
 
     private static NamedShard[] many(int count, String prefix) {
-        return IntStream.range(0, count).mapToObj(i -> NamedShard.of(prefix + i)).toArray(NamedShard[]::new);
+        return IntStream.range(0, count)
+                .mapToObj(i -> NamedShard.of(prefix + i))
+                .toArray(NamedShard[]::new);
     }
 
     @Test

@@ -53,7 +53,8 @@ class DeadlockCheckTest {
                 .containsEntry("name", "writer-0")
                 .containsEntry("lock_owner_name", "writer-1")
                 .hasEntrySatisfying("lock", lock -> assertThat(lock).asString().contains("ReentrantLock"))
-                .hasEntrySatisfying("stack", stack -> assertThat(stack).asString().contains("Cycle.takeBoth"));
+                .hasEntrySatisfying(
+                        "stack", stack -> assertThat(stack).asString().contains("Cycle.takeBoth"));
     }
 
     @Test

@@ -105,7 +105,8 @@ class HeapCheckTest {
     }
 
     private HeapCheckTest collect(int percentLeft) {
-        usage = new HeapUsage(usage.collections() + 1, percentLeft * MEBIBYTE, usage.maxBytes(), HeapUsage.Part.WHOLE_HEAP);
+        usage = new HeapUsage(
+                usage.collections() + 1, percentLeft * MEBIBYTE, usage.maxBytes(), HeapUsage.Part.WHOLE_HEAP);
         return this;
     }
 

@@ -80,6 +80,11 @@ class JvmChecksTest {
             onRead.run();
             return 100;
         }
+
+        @Override
+        public Optional<String> describeTargets(long open) {
+            return Optional.empty();
+        }
     }
 
     @BeforeEach

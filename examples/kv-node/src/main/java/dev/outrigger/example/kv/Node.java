@@ -85,8 +85,8 @@ public final class Node implements AutoCloseable {
                 "backups",
                 NodeBackups.open(
                         options.backups(), version(), store, secrets, operatorSettings.andThen(backupSettings)));
-        OpsSidecar sidecar = sidecarCloser.register(
-                "sidecar", sidecar(store.directory().path(), observability, secrets, backups));
+        OpsSidecar sidecar =
+                sidecarCloser.register("sidecar", sidecar(store.directory().path(), observability, secrets, backups));
         StoreTables tables = new StoreTables(store, backups::tableDropped);
         RespService service = service(store, tables, workers, observability.requestObserver());
         RespServer resp = closer.register(

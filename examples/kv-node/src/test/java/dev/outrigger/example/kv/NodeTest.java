@@ -238,7 +238,8 @@ class NodeTest {
             RunningNode running = node.start();
 
             assertThat(List.of("/admin/threads", "/admin/loggers", "/admin/evidence"))
-                    .allSatisfy(path -> assertThat(get(running, path).statusCode()).isEqualTo(200));
+                    .allSatisfy(
+                            path -> assertThat(get(running, path).statusCode()).isEqualTo(200));
         }
         Settings off = Settings.fromEnvironment(Map.of("OUTRIGGER_DIAGNOSTICS", "false"));
         try (Node node = new Node(Options.parse(off, "--port=0", "--ops-port=0", "--data=" + directory))) {
@@ -246,7 +247,8 @@ class NodeTest {
 
             assertThat(get(running, "/api/v1/status").body()).contains("\"ended\":\"in_order\"");
             assertThat(List.of("/admin/threads", "/admin/transitions", "/admin/jfr", "/admin/evidence"))
-                    .allSatisfy(path -> assertThat(get(running, path).statusCode()).isEqualTo(404));
+                    .allSatisfy(
+                            path -> assertThat(get(running, path).statusCode()).isEqualTo(404));
         }
     }
 

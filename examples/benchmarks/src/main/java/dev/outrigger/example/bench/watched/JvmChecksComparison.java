@@ -102,9 +102,11 @@ public final class JvmChecksComparison {
         }
         print("all threads", ThreadTimes::total);
         print("without the JIT", ThreadTimes::totalWithoutCompilers);
-        double cost = print("working for checks", node -> CHECKING_THREADS.stream()
-                .map(name -> node.byName().getOrDefault(name, Usage.NONE))
-                .reduce(Usage.NONE, Usage::plus));
+        double cost = print(
+                "working for checks",
+                node -> CHECKING_THREADS.stream()
+                        .map(name -> node.byName().getOrDefault(name, Usage.NONE))
+                        .reduce(Usage.NONE, Usage::plus));
         System.out.printf("The checks cost %.2f ms (expected: <= %.0f ms)%n", cost, MAX_MILLIS);
         return cost <= MAX_MILLIS;
     }
@@ -118,7 +120,8 @@ public final class JvmChecksComparison {
     }
 
     private double medianMillis(List<ThreadTimes> nodes, Function<ThreadTimes, Usage> usage) {
-        long[] nanos = nodes.stream().map(usage).mapToLong(Usage::nanos).sorted().toArray();
+        long[] nanos =
+                nodes.stream().map(usage).mapToLong(Usage::nanos).sorted().toArray();
         return nanos[nanos.length / 2] / 1e6 * INTERVAL_SECONDS / windowSeconds;
     }
 }
