@@ -131,7 +131,7 @@ groups:
 
       - alert: HeapAlmostFull
         # The gauge keeps its value until the next collection, so the check decides whether it is recent. The check alone is also degraded if it times out.
-        expr: outrigger_heap_after_gc_ratio > 0.5 and on (job, instance) outrigger_health_status{check="outrigger-heap"} == 0.5
+        expr: outrigger_heap_after_gc_ratio > 0.9 and on (job, instance) outrigger_health_status{check="outrigger-heap"} == 0.5
         for: 2m
         labels:
           severity: warning

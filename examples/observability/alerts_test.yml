@@ -408,6 +408,11 @@ tests:
         values: '0.95x21'
       - series: 'outrigger_health_status{job="db", instance="n2:8080", check="outrigger-heap", kind="readiness", critical="false"}'
         values: '1x21'
+      # The check of a third node times out.
+      - series: 'outrigger_heap_after_gc_ratio{job="db", instance="n3:8080"}'
+        values: '0.6x21'
+      - series: 'outrigger_health_status{job="db", instance="n3:8080", check="outrigger-heap", kind="readiness", critical="false"}'
+        values: '0.5x21'
     alert_rule_test:
       - eval_time: 2m
         alertname: HeapAlmostFull

@@ -43,8 +43,8 @@ public final class JvmCheck {
      * been none for 2 minutes. It never causes a collection.
      *
      * <p>It knows G1, ZGC, Shenandoah, Parallel and Serial, and needs the module {@code jdk.management}. With Parallel and Serial, it
-     * measures the old generation after full collections, since long-lived objects must fit there. If allocations keep failing earlier,
-     * because large objects leave gaps, it measures against what the heap could hold. Shenandoah often hides such failures.
+     * measures the old generation after full collections, since long-lived objects must fit there. If allocations keep failing earlier in G1,
+     * because large objects leave gaps, it measures against what the heap could hold. Shenandoah hides such failures.
      *
      * @param maxRatio the share of the largest heap that may stay in use, such as 0.9
      * @param duration the least time from the first to the last of the collections that leave more

@@ -118,7 +118,7 @@ public final class FaultyHost {
             try {
                 sessions = new Session(new byte[400_000], sessions);
             } catch (OutOfMemoryError e) {
-                for (int i = 0; i < 8 && sessions != null; i++) {
+                for (int i = 0; i < 4 && sessions != null; i++) {
                     sessions = sessions.next();
                 }
             }

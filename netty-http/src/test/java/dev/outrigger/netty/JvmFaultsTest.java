@@ -85,6 +85,10 @@ class JvmFaultsTest {
         assertThat(results.get(none))
                 .containsPattern("no file descriptor left| of its 1000 file descriptors")
                 .contains("are files in /dev, such as /dev/null.");
+        assertThat(Http.get(few.port(), "/health", "X-Forwarded-For", "192.0.2.1")
+                        .body())
+                .contains(" of its 1000 file descriptors.")
+                .doesNotContain("/dev/null");
         assertThat(raisedChecks(deadlock)).containsExactly("outrigger-deadlock");
         assertThat(raisedChecks(few)).containsExactly("outrigger-descriptors");
         assertThat(raisedChecks(none)).containsExactly("outrigger-descriptors");

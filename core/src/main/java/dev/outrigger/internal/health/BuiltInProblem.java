@@ -137,8 +137,8 @@ public enum BuiltInProblem {
     DEADLOCK(
             CheckReport.REASON_PREFIX + "outrigger-deadlock",
             "Threads of the process wait for each other's locks, and will never continue. Requests that need these threads or locks hang.",
-            "the check in `/health`, which has the threads and their stacks.",
-            "Save the stacks in this check's details for the developers of the host. Then restart the node."),
+            "the check in `/health`, which has the threads and their stacks. The `outrigger.health` log has them too.",
+            "Save the stacks, which are in the log and in this check's details, for the developers of the host. Then restart the node."),
 
     HEAP(
             CheckReport.REASON_PREFIX + "outrigger-heap",

@@ -40,11 +40,15 @@ public record CheckOutcome(
                     duration,
                     call.redactedFailure());
         }
-        HealthResult result = call.value().get();
+        return of(call.value().get(), call.endedAt(), duration);
+    }
+
+    /** Returns the outcome of a call that has returned a result. */
+    static CheckOutcome of(HealthResult result, Instant time, Duration duration) {
         return new CheckOutcome(
                 ExceptionText.withoutRedactedMessage(result),
                 Optional.empty(),
-                call.endedAt(),
+                time,
                 duration,
                 ExceptionText.redactedMessageOf(result));
     }

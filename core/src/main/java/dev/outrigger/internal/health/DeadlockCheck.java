@@ -1,6 +1,7 @@
 package dev.outrigger.internal.health;
 
 import dev.outrigger.health.HealthResult;
+import dev.outrigger.internal.runtime.Log;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
@@ -34,6 +35,8 @@ public final class DeadlockCheck extends JvmFaultCheck {
 
     /** The frames of all listed threads. With their other fields, they stay below the limit of the details. */
     private static final int MAX_FRAMES_IN_ALL = 800;
+
+    private static final Log LOG = Log.of("outrigger.health");
 
     private final LongSupplier nanoTime;
 
@@ -137,6 +140,7 @@ public final class DeadlockCheck extends JvmFaultCheck {
             if (thread != null) {
                 names.add("'" + thread.getThreadName() + "'");
                 details.add(describe(thread));
+                log(thread);
             }
         }
         String others = listed < ids.size() ? " and " + (ids.size() - listed) + " more" : "";
@@ -155,6 +159,17 @@ public final class DeadlockCheck extends JvmFaultCheck {
         fields.put("lock_owner_name", thread.getLockOwnerName());
         fields.put("stack", thread.getStackTrace());
         return fields;
+    }
+
+    /** Not every operator may see the stacks in the result, and a restart destroys them. */
+    private static void log(ThreadInfo thread) {
+        Exception where = new Exception("The thread waits here for " + thread.getLockName());
+        where.setStackTrace(thread.getStackTrace());
+        LOG.warn(
+                "The thread '{}' is in a deadlock with '{}'.",
+                thread.getThreadName(),
+                thread.getLockOwnerName(),
+                where);
     }
 
     private static long[] toArray(Set<Long> ids) {

@@ -133,8 +133,11 @@ public final class DescriptorCheck extends JvmFaultCheck {
 
     private HealthResult failure(String message, long open) {
         Optional<String> targets = source.describeTargets(open);
-        return HealthResult.unhealthy(targets.isPresent() ? message + " " + targets.get() : message)
-                .withAction(BuiltInProblem.DESCRIPTORS.action());
+        // The names of the host's files can be private.
+        HealthResult result = targets.isPresent()
+                ? ExceptionText.withRedactedMessage(HealthResult.unhealthy(message + " " + targets.get()), message)
+                : HealthResult.unhealthy(message);
+        return result.withAction(BuiltInProblem.DESCRIPTORS.action());
     }
 
     private static final class ThisProcess implements Source {

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the {@link HeapUsage} of this JVM, and knows how the collectors differ. For one thread at a time. */
 final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
@@ -39,9 +38,8 @@ final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
 
     private List<GarbageCollectorMXBean> collectors = List.of();
     private long[] counts = new long[0];
-    private @Nullable GarbageCollectorMXBean shenandoahPauses;
-    private long pauses;
     private List<MemoryPoolMXBean> pools = List.of();
+    private boolean isG1;
     private boolean isOldGeneration;
     private long maxBytes;
     private long collections;
@@ -63,10 +61,12 @@ final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
             findBeans();
         }
         long count = 0;
-        boolean allHaveRun = true;
+        // The first counts cover the whole life of the JVM, and say nothing about the present.
+        boolean forced = isG1 && collections > 0;
         for (int i = 0; i < counts.length; i++) {
             long own = collectors.get(i).getCollectionCount();
-            allHaveRun &= own != counts[i];
+            // Failed allocations cause series of young and full collections. A histogram or System.gc() causes one.
+            forced &= own - counts[i] >= 2;
             counts[i] = own;
             count += own;
         }
@@ -76,8 +76,7 @@ final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
                 // classes of a GcInfo.
                 leastUsedBytes = pools.get(0).getCollectionUsage().getUsed();
             } else {
-                // The first counts cover the whole life of the JVM, and say nothing about the present.
-                readLastCollections(hasStoppedForWholeHeap(count - collections, allHaveRun) && collections > 0);
+                readLastCollections(forced);
             }
             collections = count;
         }
@@ -93,12 +92,8 @@ final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
     private void findBeans() {
         List<GarbageCollectorMXBean> known = new ArrayList<>();
         for (var bean : ManagementFactory.getGarbageCollectorMXBeans()) {
-            if (bean instanceof GarbageCollectorMXBean collector) {
-                if (COLLECTORS.contains(collector.getName())) {
-                    known.add(collector);
-                } else if (collector.getName().equals("Shenandoah Pauses")) {
-                    shenandoahPauses = collector;
-                }
+            if (COLLECTORS.contains(bean.getName()) && bean instanceof GarbageCollectorMXBean collector) {
+                known.add(collector);
             }
         }
         if (known.isEmpty()) {
@@ -116,28 +111,16 @@ final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
                 pools.add(pool);
             }
         }
+        isG1 = known.get(0).getName().startsWith("G1");
         usableBytes = maxBytes;
         counts = new long[known.size()];
         collectors = known;
     }
 
     /**
-     * Tells whether the collections since the last call look like the answer to failed allocations. The beans tell the cause only to a
-     * listener, which would outlive the check. G1 then makes both young and full collections, where {@code System.gc()} makes only a full
-     * one. Shenandoah then collects in a single pause, where its concurrent cycles have two or more. ZGC counts gaps as used anyway.
-     */
-    private boolean hasStoppedForWholeHeap(long newCollections, boolean allHaveRun) {
-        if (shenandoahPauses == null) {
-            return allHaveRun && collectors.get(0).getName().startsWith("G1");
-        }
-        long before = pauses;
-        pauses = shenandoahPauses.getCollectionCount();
-        return pauses - before < 2 * newCollections;
-    }
-
-    /**
-     * G1 and Shenandoah count the gap at the end of a region as free, so large objects can exhaust a heap that seems two thirds full. If
-     * failed allocations have forced collections in vain, the heap holds no more than was in use before them.
+     * G1 counts the gap at the end of a region as free, so large objects can exhaust a heap that seems two thirds full. If
+     * failed allocations have forced collections in vain, the heap holds no more than was in use before them. Shenandoah has such gaps too,
+     * but its beans do not tell failed allocations from many.
      */
     private void readLastCollections(boolean forced) {
         GcInfo last = null;

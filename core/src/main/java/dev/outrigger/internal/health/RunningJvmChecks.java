@@ -184,7 +184,7 @@ final class RunningJvmChecks {
     private static void show(Check check, HealthResult result, CheckOutcome call, long callAt) {
         CheckStatus status = result.status() == HealthStatus.HEALTHY ? CheckStatus.HEALTHY : CheckStatus.DEGRADED;
         CheckTotals totals = check.totals.plusResult(call.duration());
-        check.last = new CheckOutcome(result, Optional.empty(), call.time(), call.duration());
+        check.last = CheckOutcome.of(result, call.time(), call.duration());
         check.lastElapsedNanos = callAt;
         check.lastSuccess = call.code().isEmpty() ? Optional.of(call.time()) : check.lastSuccess;
         check.totals = status == check.status ? totals : totals.plusTransition();

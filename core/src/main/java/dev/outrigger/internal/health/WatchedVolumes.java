@@ -113,7 +113,7 @@ final class WatchedVolumes {
                     throw new UnsupportedOperationException(name);
                 }
                 for (WatchedPath follower : followers) {
-                    follower.volume.locate();
+                    follower.volume.locateOrForget();
                 }
                 VolumeSpace space = VolumeSpace.of(store);
                 return space.sizeBytes() > 0 ? space : null;

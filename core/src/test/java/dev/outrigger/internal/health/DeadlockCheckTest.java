@@ -5,8 +5,10 @@ import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
 import dev.outrigger.health.HealthResult;
 import dev.outrigger.health.HealthStatus;
+import dev.outrigger.testing.LogCapture;
 import dev.outrigger.testing.ManualClock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,6 +57,20 @@ class DeadlockCheckTest {
                 .hasEntrySatisfying("lock", lock -> assertThat(lock).asString().contains("ReentrantLock"))
                 .hasEntrySatisfying(
                         "stack", stack -> assertThat(stack).asString().contains("Cycle.takeBoth"));
+    }
+
+    @Test
+    void theLogHasEachThreadOnce() {
+        new Cycle("writer", 2);
+        try (LogCapture log = LogCapture.of("outrigger.health", Level.WARN)) {
+            after(0);
+            after(5);
+            after(45);
+
+            assertThat(log.lines())
+                    .filteredOn(line -> line.contains("The thread 'writer-0' is in a deadlock with 'writer-1'."))
+                    .hasSize(1);
+        }
     }
 
     @Test

@@ -457,6 +457,22 @@ class JvmChecksTest {
     }
 
     @Test
+    @NeedsUnix("symbolic links")
+    void aPathWithErrorsHidesNoOtherOfItsVolume() throws IOException {
+        FakeStore data = watch("data");
+        Path loop = directory.resolve("data/loop");
+        monitor.jvmChecks().watchVolume(loop);
+        run(15);
+
+        Files.createSymbolicLink(loop, loop);
+        data.freeBytes = 3 << 20;
+        run(90);
+
+        assertOnlyDegradedBy(DISK, loop + " has answered with an error");
+        assertOnlyDegradedBy(DISK, "The volume of " + directory.resolve("data") + " has only 3.0 MiB");
+    }
+
+    @Test
     void aPauseOfTheJvmDuringACallIsNoTimeout() throws IOException {
         watch("data");
         run(29);
