@@ -27,11 +27,13 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
@@ -55,6 +57,7 @@ final class ReleasedMetricsTest {
         SERVED.addAll(MetricFacts.of(scrapeWithTls(directory.resolve("server.p12"))));
         SERVED.addAll(MetricFacts.of(scrapeInPause()));
         SERVED.addAll(MetricFacts.of(scrapeMember()));
+        SERVED.addAll(MetricFacts.of(scrapeJvmChecks(directory.resolve("run"))));
     }
 
     @Test
@@ -125,6 +128,27 @@ final class ReleasedMetricsTest {
                     .until(() -> admin.jobs().stream()
                             .anyMatch(job -> job.string("state").equals("failed")));
             admin.complete("POST", "/api/v1/gc", "{" + at + "}");
+            return admin.get("/metrics").body();
+        }
+    }
+
+    /** Scrapes a sidecar whose checks of the JVM have begun. */
+    private static String scrapeJvmChecks(Path directory) throws Exception {
+        AtomicLong skipped = new AtomicLong();
+        try (OpsSidecar sidecar = OpsSidecar.builder("node")
+                .listen("127.0.0.1", 0)
+                .drainDelay(Duration.ZERO)
+                .runFile(directory)
+                .clocks(() -> System.nanoTime() + skipped.get(), Clock.systemUTC())
+                .start()) {
+            skipped.set(Duration.ofSeconds(15).toNanos());
+            AdminClient admin = new AdminClient(sidecar.address().getPort());
+            List<String> checks = List.of("deadlock", "heap", "descriptors", "disk");
+            await("the first results").untilAsserted(() -> {
+                for (String check : checks) {
+                    assertThat(admin.get("/health").body()).contains("outrigger-" + check);
+                }
+            });
             return admin.get("/metrics").body();
         }
     }
