@@ -321,7 +321,8 @@
                             <configuration>
                                 <failOnWarning>true</failOnWarning>
                                 <compilerArgs combine.children="append">
-                                    <arg>-Xlint:all</arg>
+                                    <!-- "classfile": the packages of Log4j have annotations of its build, which it does not ship. -->
+                                    <arg>-Xlint:all,-classfile</arg>
                                     <!-- Otherwise the JVM generates code for each concatenation at its first use, which delays the start. -->
                                     <arg>-XDstringConcat=inline</arg>
                                 </compilerArgs>
