@@ -88,6 +88,7 @@ final class LeakTest {
     private void run(String collector, int percentFull, String... options) throws Exception {
         Process process = ChildJvm.of(LeakingProcess.class, directory, percentFull)
                 .options("-Xmx64m", "-XX:+Use" + collector + "GC")
+                .options("-Djava.io.tmpdir=" + directory) // RecordingRouteTest counts the recordings in the shared one.
                 .options(List.of(options))
                 .processBuilder()
                 .redirectErrorStream(true)
