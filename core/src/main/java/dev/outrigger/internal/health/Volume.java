@@ -17,8 +17,8 @@ public final class Volume {
 
     /** The types on Linux and macOS. All others count as local, except those in user space. */
     private static final Set<String> NETWORK_TYPES = Set.of(
-            "9p", "afpfs", "afs", "autofs", "beegfs", "ceph", "cifs", "gpfs", "lustre", "nfs", "nfs4", "smb3", "smbfs",
-            "webdav", "fuse");
+            "9p", "afpfs", "afs", "beegfs", "ceph", "cifs", "gpfs", "lustre", "nfs", "nfs4", "smb3", "smbfs", "webdav",
+            "fuse");
 
     private final Path path;
     private final Stores stores;
@@ -67,10 +67,19 @@ public final class Volume {
      * Finds the volume. That reads the table of mounts, so it is repeated only if the path has been created, replaced or mounted over.
      *
      * @return null if the JDK has never found it, as in a chroot or without a free descriptor
-     * @throws IOException if the volume answers with an error
+     * @throws IOException if the volume answers with an error. It is then unknown, so that this path hides no other
      */
     @Nullable
     FileStore locate() throws IOException {
+        try {
+            return findStore();
+        } catch (IOException e) {
+            mount = null;
+            throw e;
+        }
+    }
+
+    private @Nullable FileStore findStore() throws IOException {
         Path existing = path.toAbsolutePath();
         BasicFileAttributes attributes = null;
         while (attributes == null) {
@@ -100,15 +109,6 @@ public final class Volume {
         // The directories of one device can have quotas, each with a size of its own.
         mount = new Mount(file, store, List.of(deviceOf(existing, store), store.name(), store.getTotalSpace()));
         return store;
-    }
-
-    /** Finds the volume again. After an error it is unknown, so that this path gets calls of its own and hides no other. */
-    void locateOrForget() {
-        try {
-            locate();
-        } catch (IOException e) {
-            mount = null;
-        }
     }
 
     /** The stores of two bind mounts are not equal, although they share their space. */

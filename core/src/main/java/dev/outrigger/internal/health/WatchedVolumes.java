@@ -89,6 +89,8 @@ final class WatchedVolumes {
                 return readSpace();
             } else if (Volume.isNetwork(mount.type())) {
                 throw new UnsupportedOperationException(name);
+            } else if (mount.type().equals("autofs")) {
+                return null; // The table tells what it is once the host has used it.
             }
             Lock turn = firstCalls.computeIfAbsent(mount.device(), device -> new ReentrantLock());
             if (!turn.tryLock(FIRST_CALL_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
@@ -112,13 +114,19 @@ final class WatchedVolumes {
                 } else if (!volume.isWritableAndLocal(store)) {
                     throw new UnsupportedOperationException(name);
                 }
-                for (WatchedPath follower : followers) {
-                    follower.volume.locateOrForget();
-                }
+                followers.forEach(WatchedPath::locateAgain);
                 VolumeSpace space = VolumeSpace.of(store);
                 return space.sizeBytes() > 0 ? space : null;
             } catch (NoSuchFileException e) {
                 return null; // A restore has just moved the directory.
+            }
+        }
+
+        private void locateAgain() {
+            try {
+                volume.locate();
+            } catch (IOException e) {
+                // The path now gets calls of its own, which report the error.
             }
         }
 

@@ -70,6 +70,7 @@ class DeadlockCheckTest {
             assertThat(log.lines())
                     .filteredOn(line -> line.contains("The thread 'writer-0' is in a deadlock with 'writer-1'."))
                     .hasSize(1);
+            assertThat(log.text()).contains("Cycle.takeBoth");
         }
     }
 

@@ -456,12 +456,14 @@ class JvmChecksTest {
         assertOnlyDegradedBy(DISK, loop.resolve("state") + " has answered with an error");
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     @NeedsUnix("symbolic links")
-    void aPathWithErrorsHidesNoOtherOfItsVolume() throws IOException {
-        FakeStore data = watch("data");
-        Path loop = directory.resolve("data/loop");
-        monitor.jvmChecks().watchVolume(loop);
+    void aPathWithErrorsHidesNoOtherOfItsVolume(boolean isFirst) throws IOException {
+        FakeStore data = mount("data");
+        Path sound = directory.resolve("data");
+        Path loop = sound.resolve("loop");
+        (isFirst ? List.of(loop, sound) : List.of(sound, loop)).forEach(monitor.jvmChecks()::watchVolume);
         run(15);
 
         Files.createSymbolicLink(loop, loop);
@@ -469,7 +471,23 @@ class JvmChecksTest {
         run(90);
 
         assertOnlyDegradedBy(DISK, loop + " has answered with an error");
-        assertOnlyDegradedBy(DISK, "The volume of " + directory.resolve("data") + " has only 3.0 MiB");
+        assertOnlyDegradedBy(DISK, "The volume of " + sound + " has only 3.0 MiB");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ext4", "nfs4"})
+    @NeedsUnix("the table of mounts")
+    void anAutomountedVolumeCountsAsWhatIsMountedThere(String type) throws IOException {
+        String line = "2 1 0:50 / " + directory + "/data rw - %s none rw\n";
+        Path table = Files.writeString(directory.resolve("mountinfo"), line.formatted("autofs"));
+        FakeStore data = watch("data");
+        data.type = "autofs"; // The JDK takes the first of two mounts at one point.
+        run(60);
+        assertThat(data.reads).isZero();
+
+        Files.writeString(table, line.formatted("autofs") + line.formatted(type));
+        run(30);
+        assertThat(monitor.report().check(DISK).isPresent()).isEqualTo(type.equals("ext4"));
     }
 
     @Test
