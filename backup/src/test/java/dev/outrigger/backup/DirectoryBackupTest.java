@@ -470,6 +470,25 @@ class DirectoryBackupTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"run", "orders", "orders/run"})
+    void theFilesOfTheRunDirectoryAreInNoBackupAndStopNoRestore(String runAt) throws Exception {
+        Path run = data.resolve(runAt);
+        RunFile runFile = RunFile.open(run);
+        try (runFile) {
+            write(runAt + "/outrigger-evidence-1-first.json", "threads");
+            start(settings());
+
+            JsonObject backup = backUp("b1");
+
+            assertThat(backup.string("status")).isEqualTo("completed");
+            assertThat(warningsOf(backup)).isEmpty();
+            assertThat(restore("b1").string("state")).isEqualTo("completed");
+            assertThat(data.resolve("orders/1.db")).hasContent("one");
+            assertThat(run).isDirectoryNotContaining("glob:**/outrigger-*");
+        }
+    }
+
     @Test
     void aNodeWithoutTablesSaysWhy() throws Exception {
         TestFiles.remove(data.resolve("orders"));

@@ -48,6 +48,12 @@ public final class DirectorySettings {
         this.opener = requireNonNull(opener, "opener");
     }
 
+    /** Tells whether a path within a table is no data of the host, whatever the host has excluded. */
+    boolean isForeign(String path) {
+        return (isOneTable && SingleTableDirectory.FOREIGN.contains(path))
+                || ReservedDirectories.isRunFile(path.substring(path.lastIndexOf('/') + 1));
+    }
+
     boolean isImmutable(String file) {
         return immutable.test(file) && !changedInPlace.test(file);
     }

@@ -26,7 +26,6 @@ final class ReservedDirectories {
 
     static final String LOST_AND_FOUND = "lost+found";
 
-    /** What the sidecar writes with {@code runFile}, often into the state directory. */
     private static final Pattern RUN_FILES =
             Pattern.compile("outrigger-run\\.json(\\.lock)?|\\.?outrigger-evidence-\\d+-\\w+\\.json(\\.tmp)?");
 
@@ -99,13 +98,18 @@ final class ReservedDirectories {
             return directories.stream().anyMatch(directory -> directory.startsWith(target));
         }
         String name = String.valueOf(path.getFileName());
-        if (RUN_FILES.matcher(name).matches() || isSpecial(path)) {
+        if (isRunFile(name) || isSpecial(path)) {
             return true;
         }
         return name.startsWith(".")
                 && files.stream()
                         .anyMatch(
                                 file -> file.resolveSibling(path.getFileName()).equals(path));
+    }
+
+    /** Tells whether a file, given by its name alone, is one that the sidecar writes with {@code runFile}. */
+    static boolean isRunFile(String name) {
+        return RUN_FILES.matcher(name).matches();
     }
 
     /** Tells whether a file is a socket, such as that of a listener, a pipe or a device. */

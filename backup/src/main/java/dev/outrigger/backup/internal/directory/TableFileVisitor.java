@@ -131,7 +131,7 @@ abstract class TableFileVisitor extends SimpleFileVisitor<Path> {
     }
 
     private boolean isExcluded(String name) {
-        if (settings.isOneTable && SingleTableDirectory.FOREIGN.contains(name)) {
+        if (settings.isForeign(name)) {
             return true;
         }
         boolean isExcluded = !name.isEmpty() && excluded.test(name);

@@ -149,7 +149,7 @@ final class UnclosedFileCheck {
     private boolean isLeftOut(String file) {
         for (int end = file.length(); end > 0; end = file.lastIndexOf('/', end - 1)) {
             String name = file.substring(0, end);
-            if ((settings.isOneTable && SingleTableDirectory.FOREIGN.contains(name)) || settings.excluded.test(name)) {
+            if (settings.isForeign(name) || settings.excluded.test(name)) {
                 return true;
             }
         }
