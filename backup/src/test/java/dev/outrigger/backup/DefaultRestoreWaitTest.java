@@ -125,6 +125,16 @@ class DefaultRestoreWaitTest {
     }
 
     @Test
+    void aRunFileDoesNotHideThatTheDataDirectoryWasEmptied() throws Exception {
+        host.close();
+        TestFiles.remove(host.data);
+        TestFiles.write(host.data.resolve("orders/run/outrigger-run.json"), "{}");
+        startWithNewFiles();
+        awaitNotice();
+        assertThat(waits()).isTrue();
+    }
+
+    @Test
     void aStateDirectoryThatIsNewAtEachStartHoldsBackNoNodeThatHasItsData() throws Exception {
         host.close();
         TestFiles.remove(host.state);
