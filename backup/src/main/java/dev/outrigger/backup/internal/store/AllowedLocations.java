@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -51,23 +53,36 @@ public final class AllowedLocations {
      * @throws LocationNotAllowedException if it is not under a root
      */
     public Path resolve(FileLocation location) throws IOException {
-        Path directory = toRealPath(location);
+        // Each root is read once, so that a disk that goes away in this moment is not taken for a bad link.
+        List<Path> around = new ArrayList<>();
         // This includes a root below another root: the first write would create it on the wrong disk.
         for (FileLocation root : fileRoots().filter(r -> r.contains(location)).toList()) {
-            if (!Files.isDirectory(root.directory())) {
-                throw new StoreException(
-                        Kind.WAIT,
-                        "The directory " + root.directory() + " for backups does not exist or cannot be entered.",
-                        "Mount its disk, create it or check its permissions: the node does not create it.");
-            }
+            around.add(realDirectory(root)
+                    .orElseThrow(() -> new StoreException(
+                            Kind.WAIT,
+                            "The directory " + root.directory() + " for backups does not exist or cannot be entered.",
+                            "Mount its disk, create it or check its permissions: the node does not create it.")));
+        }
+        Path directory = toRealPath(location);
+        if (around.stream().anyMatch(directory::startsWith)) {
+            return directory;
         }
         for (FileLocation root : fileRoots().toList()) {
-            if (Files.isDirectory(root.directory())
-                    && directory.startsWith(root.directory().toRealPath())) {
+            if (realDirectory(root).filter(directory::startsWith).isPresent()) {
                 return directory;
             }
         }
         throw new LocationNotAllowedException(location, roots);
+    }
+
+    private static Optional<Path> realDirectory(FileLocation root) throws IOException {
+        try {
+            return Files.isDirectory(root.directory())
+                    ? Optional.of(root.directory().toRealPath())
+                    : Optional.empty();
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
     }
 
     private Stream<FileLocation> fileRoots() {

@@ -106,10 +106,14 @@ class AllowedLocationsTest {
         assertNotAllowed(fileUrl(root) + "/later/a");
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @Tag("slow")
-    void aDirectoryThatIsCreatedMeanwhileIsNotMistakenForALinkWithoutATarget() throws Exception {
+    void aDirectoryThatComesAndGoesIsNotMistakenForABadLink(boolean isRoot) throws Exception {
         Path coming = root.resolve("coming");
+        if (isRoot) {
+            roots = AllowedLocations.of(List.of(Location.parse(fileUrl(coming))));
+        }
         AtomicBoolean done = new AtomicBoolean();
         ExecutorService other = Executors.newSingleThreadExecutor();
         try {
@@ -121,7 +125,12 @@ class AllowedLocationsTest {
                 return null;
             });
             for (int i = 0; i < 20_000; i++) {
-                assertThat(resolve(coming.resolve("a"))).isEqualTo(coming.resolve("a"));
+                try {
+                    assertThat(resolve(coming.resolve("a"))).isEqualTo(coming.resolve("a"));
+                } catch (StoreException e) {
+                    assertThat(isRoot).isTrue();
+                    assertThat(e.kind()).isEqualTo(StoreException.Kind.WAIT);
+                }
             }
             done.set(true);
             making.get();
@@ -156,6 +165,17 @@ class AllowedLocationsTest {
         AllowedLocations byAlias = AllowedLocations.of(List.of(Location.parse(alias.toString())));
         assertThat(byAlias.resolve((FileLocation) Location.parse(alias + "/a"))).isEqualTo(root.resolve("a"));
         assertThat(byAlias.resolve((FileLocation) Location.parse(root + "/a"))).isEqualTo(root.resolve("a"));
+    }
+
+    @Test
+    @NeedsUnix("symbolic links")
+    void aRootThatLinksToAMissingDiskIsAnOutage() throws IOException {
+        Files.delete(root);
+        Files.createSymbolicLink(root, outside.resolve("unmounted"));
+
+        assertThatThrownBy(() -> resolve(root.resolve("a")))
+                .isInstanceOfSatisfying(
+                        StoreException.class, e -> assertThat(e.kind()).isEqualTo(StoreException.Kind.WAIT));
     }
 
     @Test
