@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -97,10 +98,22 @@ public final class DurableFile {
         }
     }
 
-    /** Replaces the content of a file as {@link #write} does, and makes the rename durable. */
+    /**
+     * Replaces the content of a file as {@link #write} does, and makes the rename durable. Completes after an interrupt, and keeps the
+     * thread interrupted: a shutdown must not lose a finding that the next process cannot repeat.
+     */
     public static void commit(Path file, byte[] content) throws IOException {
-        write(file, content);
-        forceDirectory(file.toAbsolutePath().resolveSibling(""));
+        try {
+            write(file, content);
+            forceDirectory(file.toAbsolutePath().resolveSibling(""));
+        } catch (ClosedByInterruptException e) {
+            Thread.interrupted();
+            try {
+                commit(file, content);
+            } finally {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     private static void deleteQuietly(Path path, Exception reason) {

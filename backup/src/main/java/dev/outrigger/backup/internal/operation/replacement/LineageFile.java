@@ -5,7 +5,6 @@ import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.internal.text.IoCause;
 import dev.outrigger.json.JsonWriter;
 import java.io.IOException;
-import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
@@ -61,22 +60,8 @@ public final class LineageFile {
     void write(LineageState state) throws IOException {
         byte[] content = JsonWriter.object(json -> state.write(json.field("format_version", FORMAT_VERSION)));
         if (!Arrays.equals(content, stored)) {
-            commit(content);
-            stored = content;
-        }
-    }
-
-    /** Completes the write after an interrupt. A shutdown interrupts the search, whose finding the next process may not be able to repeat. */
-    private void commit(byte[] content) throws IOException {
-        try {
             DurableFile.commit(directory.resolve(NAME), content);
-        } catch (ClosedByInterruptException e) {
-            Thread.interrupted();
-            try {
-                commit(content);
-            } finally {
-                Thread.currentThread().interrupt();
-            }
+            stored = content;
         }
     }
 }
