@@ -54,15 +54,7 @@ public final class AllowedLocations {
      */
     public Path resolve(FileLocation location) throws IOException {
         // Each root is read once, so that a disk that goes away in this moment is not taken for a bad link.
-        List<Path> around = new ArrayList<>();
-        // This includes a root below another root: the first write would create it on the wrong disk.
-        for (FileLocation root : fileRoots().filter(r -> r.contains(location)).toList()) {
-            around.add(realDirectory(root)
-                    .orElseThrow(() -> new StoreException(
-                            Kind.WAIT,
-                            "The directory " + root.directory() + " for backups does not exist or cannot be entered.",
-                            "Mount its disk, create it or check its permissions: the node does not create it.")));
-        }
+        List<Path> around = requireRootsAround(location);
         Path directory = toRealPath(location);
         if (around.stream().anyMatch(directory::startsWith)) {
             return directory;
@@ -73,6 +65,20 @@ public final class AllowedLocations {
             }
         }
         throw new LocationNotAllowedException(location, roots);
+    }
+
+    /** Returns the real paths of the roots that contain a location by its name. Fails if one is missing. */
+    private List<Path> requireRootsAround(FileLocation location) throws IOException {
+        List<Path> around = new ArrayList<>();
+        // This includes a root below another root: the first write would create it on the wrong disk.
+        for (FileLocation root : fileRoots().filter(r -> r.contains(location)).toList()) {
+            around.add(realDirectory(root)
+                    .orElseThrow(() -> new StoreException(
+                            Kind.WAIT,
+                            "The directory " + root.directory() + " for backups does not exist or cannot be entered.",
+                            "Mount its disk, create it or check its permissions: the node does not create it.")));
+        }
+        return around;
     }
 
     private static Optional<Path> realDirectory(FileLocation root) throws IOException {
@@ -98,6 +104,7 @@ public final class AllowedLocations {
                 return ancestor.toRealPath().resolve(ancestor.relativize(path)).normalize();
             } catch (NoSuchFileException e) {
                 if (Files.isSymbolicLink(ancestor)) { // The target does not exist yet, so it could be created anywhere.
+                    requireRootsAround(location); // The link may be a root whose disk has just gone away.
                     throw new LocationNotAllowedException(location, roots);
                 }
                 if (Files.exists(ancestor, LinkOption.NOFOLLOW_LINKS)) {
