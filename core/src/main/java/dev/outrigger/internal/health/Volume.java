@@ -32,10 +32,11 @@ public final class Volume {
     }
 
     /**
+     * @param existing the path, or its nearest parent that exists
      * @param file identifies the file for which the store was found
      * @param id is equal for the paths of one volume
      */
-    private record Mount(List<?> file, FileStore store, List<?> id) {}
+    private record Mount(Path existing, List<?> file, FileStore store, List<?> id) {}
 
     public Volume(Path path) {
         this(path, Files::getFileStore);
@@ -107,7 +108,8 @@ public final class Volume {
             return known == null ? null : known.store();
         }
         // The directories of one device can have quotas, each with a size of its own.
-        mount = new Mount(file, store, List.of(deviceOf(existing, store), store.name(), store.getTotalSpace()));
+        mount = new Mount(
+                existing, file, store, List.of(deviceOf(existing, store), store.name(), store.getTotalSpace()));
         return store;
     }
 
@@ -121,8 +123,18 @@ public final class Volume {
     }
 
     /** Tells whether a store of this path is a local one that can be written. Windows shows a mapped drive as local. */
-    boolean isWritableAndLocal(FileStore store) {
-        return !isNetwork(store.type()) && !path.toString().startsWith("\\\\") && !store.isReadOnly();
+    boolean isWritableAndLocal(FileStore store, Path mountTable) throws IOException {
+        return !isNetwork(typeOf(store, mountTable)) && !path.toString().startsWith("\\\\") && !store.isReadOnly();
+    }
+
+    /** The JDK takes the first of two mounts at one point, so it calls an automounted volume {@code autofs}. */
+    private String typeOf(FileStore store, Path mountTable) throws IOException {
+        Mount known = mount;
+        return known == null || !store.type().equals("autofs")
+                ? store.type()
+                : MountTable.around(known.existing().toRealPath(), mountTable)
+                        .map(MountTable.Entry::type)
+                        .orElse(store.type());
     }
 
     static boolean isNetwork(String type) {

@@ -111,7 +111,7 @@ final class WatchedVolumes {
                 FileStore store = volume.locate();
                 if (store == null) {
                     return null;
-                } else if (!volume.isWritableAndLocal(store)) {
+                } else if (!volume.isWritableAndLocal(store, mountTable)) {
                     throw new UnsupportedOperationException(name);
                 }
                 followers.forEach(WatchedPath::locateAgain);

@@ -164,9 +164,9 @@ class JvmChecksTest {
 
         assertOnlyDegradedBy(DESCRIPTORS, "The process uses 95 of its 100 file descriptors.");
         assertThat(result(DESCRIPTORS).details()).containsEntry("open_descriptors", 95L);
-        assertThat(log.events())
-                .anyMatch(event -> event.getLevel().equals(Level.WARN)
-                        && event.getFormattedMessage().contains("check:outrigger-descriptors is degraded"));
+        assertThat(log.lines())
+                .anyMatch(line -> line.startsWith("WARN")
+                        && line.contains("subject=check:outrigger-descriptors from=unknown to=degraded"));
 
         descriptors.open = 10;
         run(30);
@@ -487,6 +487,21 @@ class JvmChecksTest {
 
         Files.writeString(table, line.formatted("autofs") + line.formatted(type));
         run(30);
+        assertThat(monitor.report().check(DISK).isPresent()).isEqualTo(type.equals("ext4"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ext4", "nfs4"})
+    @NeedsUnix("the table of mounts")
+    void anAutomountedVolumeBehindALinkCountsAsWhatIsMountedThere(String type) throws IOException {
+        Path target = Files.createDirectory(directory.resolve("mnt")).toRealPath();
+        Files.createSymbolicLink(directory.resolve("data"), target);
+        String line = "2 1 0:50 / " + target + " rw - %s none rw\n";
+        Files.writeString(directory.resolve("mountinfo"), line.formatted("autofs") + line.formatted(type));
+        watch("data").type = "autofs";
+
+        run(15);
+
         assertThat(monitor.report().check(DISK).isPresent()).isEqualTo(type.equals("ext4"));
     }
 
