@@ -36,6 +36,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -472,21 +473,28 @@ class DirectoryBackupTest {
 
     @ParameterizedTest
     @CsvSource({"run", "orders", "orders/run"})
-    void theFilesOfTheRunDirectoryAreInNoBackupAndStopNoRestore(String runAt) throws Exception {
+    void theFilesOfTheRunDirectoryAreInNoBackupAndStayThroughARestore(String runAt) throws Exception {
         Path run = data.resolve(runAt);
         RunFile runFile = RunFile.open(run);
         try (runFile) {
-            write(runAt + "/outrigger-evidence-1-first.json", "threads");
+            write(runAt + "/outrigger-evidence-1-first.json", "old threads");
+            write("orders/outrigger-evidence-1-saved.json", "a copy");
             start(settings());
 
             JsonObject backup = backUp("b1");
 
             assertThat(backup.string("status")).isEqualTo("completed");
-            assertThat(warningsOf(backup)).isEmpty();
+            assertThat(tables.tables()).containsExactly(new TableName("orders"));
+            Files.delete(run.resolve("outrigger-evidence-1-first.json"));
+            write(runAt + "/outrigger-evidence-2-first.json", "new threads");
             assertThat(restore("b1").string("state")).isEqualTo("completed");
             assertThat(data.resolve("orders/1.db")).hasContent("one");
-            assertThat(run).isDirectoryNotContaining("glob:**/outrigger-*");
+            assertThat(data.resolve("orders/outrigger-evidence-1-saved.json")).hasContent("a copy");
+            assertThat(run.resolve("outrigger-evidence-1-first.json")).doesNotExist();
+            assertThat(run.resolve("outrigger-evidence-2-first.json")).hasContent("new threads");
+            runFile.end(Instant.EPOCH);
         }
+        assertThat(run.resolve("outrigger-run.json")).content().contains("1970-01-01");
     }
 
     @Test

@@ -117,6 +117,22 @@ class OneTableTest {
         assertThat(actions).containsExactly("close data", "open data");
     }
 
+    @ParameterizedTest
+    @CsvSource({"outrigger-run.json", "ops/run/outrigger-run.json"})
+    void aRunFileDoesNotHideThatTheDirectoryIsEmpty(String runFile) throws Exception {
+        start(data);
+        post("/backup", "b1", "");
+        stop();
+        data = directory.resolve("new disk/broker");
+        state = directory.resolve("new disk/ops");
+        TestFiles.write(data.resolve(runFile), "{}");
+        start(data);
+
+        assertThat(post("/backup", "b2", "")).contains("\"failed\"", "is empty or missing");
+        assertThat(awaitEnd(post("/restore", "b1", "")).string("state")).isEqualTo("completed");
+        assertThat(TestFiles.contents(data)).containsAllEntriesOf(Map.of("id", "one", runFile, "{}"));
+    }
+
     @Test
     void aRelativePathToALinkStaysALinkAndMustKeepItsTarget() throws Exception {
         Path link = Files.createSymbolicLink(directory.resolve("current"), Path.of("lib/broker"));

@@ -594,7 +594,7 @@ public final class OpsSidecarBuilder implements Registrar {
      * <p>If the file cannot be used, the sidecar logs a warning and starts without it.
      *
      * @param directory must outlive the process and belong to this sidecar alone. It is created if it does not
-     *     exist. Backups leave out these files, but a restore of a table that contains them sets them aside with it
+     *     exist. Backups leave out these files, and a restore by the node keeps them in place
      */
     public OpsSidecarBuilder runFile(Path directory) {
         config.runFileDirectory = Optional.of(directory);

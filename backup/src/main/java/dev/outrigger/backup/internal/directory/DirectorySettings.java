@@ -51,7 +51,7 @@ public final class DirectorySettings {
     /** Tells whether a path within a table is no data of the host, whatever the host has excluded. */
     boolean isForeign(String path) {
         return (isOneTable && SingleTableDirectory.FOREIGN.contains(path))
-                || ReservedDirectories.isRunFile(path.substring(path.lastIndexOf('/') + 1));
+                || RunFiles.isName(path.substring(path.lastIndexOf('/') + 1));
     }
 
     boolean isImmutable(String file) {

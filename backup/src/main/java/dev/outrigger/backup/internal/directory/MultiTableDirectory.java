@@ -163,6 +163,9 @@ final class MultiTableDirectory extends DataDirectory {
         if (name.startsWith(".")) {
             return Optional.of("no table has a dot at the start of its name");
         }
+        if (RunFiles.areAllOf(entry)) {
+            return Optional.of("the files of runFile belong to no table");
+        }
         // A symbolic link counts as a table, so that its backup fails. It may lead to data, even on a missing volume.
         return Files.isDirectory(entry) || (Files.isSymbolicLink(entry) && !Files.exists(entry))
                 ? Optional.empty()

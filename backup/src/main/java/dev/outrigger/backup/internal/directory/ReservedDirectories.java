@@ -18,16 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The entries of the data directory that are never tables. A restore would replace what they hold. Safe for use by many threads. */
 final class ReservedDirectories {
 
     static final String LOST_AND_FOUND = "lost+found";
-
-    private static final Pattern RUN_FILES =
-            Pattern.compile("outrigger-run\\.json(\\.lock)?|\\.?outrigger-evidence-\\d+-\\w+\\.json(\\.tmp)?");
 
     private final Path root;
     private final Path realRoot;
@@ -98,18 +94,13 @@ final class ReservedDirectories {
             return directories.stream().anyMatch(directory -> directory.startsWith(target));
         }
         String name = String.valueOf(path.getFileName());
-        if (isRunFile(name) || isSpecial(path)) {
+        if (RunFiles.isName(name) || isSpecial(path)) {
             return true;
         }
         return name.startsWith(".")
                 && files.stream()
                         .anyMatch(
                                 file -> file.resolveSibling(path.getFileName()).equals(path));
-    }
-
-    /** Tells whether a file, given by its name alone, is one that the sidecar writes with {@code runFile}. */
-    static boolean isRunFile(String name) {
-        return RUN_FILES.matcher(name).matches();
     }
 
     /** Tells whether a file is a socket, such as that of a listener, a pipe or a device. */

@@ -182,7 +182,8 @@ final class SingleTableDirectory extends DataDirectory {
             return false;
         }
         try (Stream<Path> entries = Files.list(directory)) {
-            return entries.anyMatch(entry -> !FOREIGN.contains(String.valueOf(entry.getFileName())));
+            return entries.anyMatch(
+                    entry -> !FOREIGN.contains(String.valueOf(entry.getFileName())) && !RunFiles.areAllOf(entry));
         } catch (NoSuchFileException e) {
             return false;
         } catch (AccessDeniedException e) {

@@ -131,7 +131,7 @@ final class StartupFileScan implements FilesAtStart {
                 String name = String.valueOf(entry.getFileName());
                 if (!name.startsWith(".")
                         && !name.equals(ReservedDirectories.LOST_AND_FOUND)
-                        && !ReservedDirectories.isRunFile(name)
+                        && !RunFiles.isName(name)
                         && (!Files.isDirectory(entry, NOFOLLOW_LINKS) || hasFile(entry))) {
                     return true;
                 }

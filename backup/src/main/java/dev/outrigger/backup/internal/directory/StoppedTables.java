@@ -112,7 +112,7 @@ public final class StoppedTables {
 
     private boolean mayHaveFiles(TableName table) {
         try (Stream<Path> entries = Files.walk(data.directory(table))) {
-            return entries.anyMatch(entry -> !Files.isDirectory(entry, NOFOLLOW_LINKS));
+            return entries.anyMatch(entry -> !Files.isDirectory(entry, NOFOLLOW_LINKS) && !RunFiles.areAllOf(entry));
         } catch (IOException | UncheckedIOException e) {
             return true;
         }

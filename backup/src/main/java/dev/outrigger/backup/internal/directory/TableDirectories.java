@@ -285,10 +285,14 @@ public final class TableDirectories implements BackupSource, RestoreTarget, Clos
         try {
             // This visits every file, so do it before taking the host's lock. The staged directory is missing if an
             // earlier call has moved it into place.
-            if (Files.isDirectory(staged.shards().get(0).directory())) {
+            boolean isStaged = Files.isDirectory(staged.shards().get(0).directory());
+            if (isStaged) {
                 StagedTableAttributes.complete(staged, data.directory(table));
             }
             putInPlace(staged);
+            if (isStaged) { // Otherwise the old files may be those of an earlier process.
+                RunFiles.move(exchange(staged.restore(), table).replaced(), data.directory(table));
+            }
         } catch (Exception e) {
             throw data.reopening.explain(table, e);
         } catch (LinkageError | AssertionError e) {

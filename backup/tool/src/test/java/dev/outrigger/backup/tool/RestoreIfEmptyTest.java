@@ -90,6 +90,20 @@ class RestoreIfEmptyTest extends RestoreTestBase {
         assertThat(data(isOneTable ? "a.txt" : "orders/a.txt")).hasContent("b1");
     }
 
+    @ParameterizedTest
+    @CsvSource({"run, orders", "orders/run, orders", "run, data"})
+    void theFilesOfRunFilePreventNoRestore(String directory, String table) throws Exception {
+        boolean isOneTable = table.equals("data");
+        backUp("b1", table);
+        write(directory + "/outrigger-run.json", "{}");
+        Files.createDirectories(data(directory + "/logs"));
+
+        restore("--writer node-1 --if-empty" + (isOneTable ? " --one-table" : ""))
+                .succeeded();
+
+        assertThat(data(isOneTable ? "a.txt" : "orders/a.txt")).hasContent("b1");
+    }
+
     @Test
     void anEmptyDirectoryDoesNotHideTheTableThatTheNodeWasReplacing() throws Exception {
         backUp("b1", "data");
