@@ -498,6 +498,21 @@ class DirectoryBackupTest {
     }
 
     @Test
+    void aDirectoryWithOnlyRunFilesIsNoTableAndIsNotKeptByARestore() throws Exception {
+        start(settings());
+        backUp("b1");
+        TestFiles.remove(data.resolve("orders"));
+        write("orders/ops/run/outrigger-run.json", "{}");
+
+        assertThat(tables.exists(new TableName("orders"))).isFalse();
+        assertThat(awaitEnd(post("/restore", "b1", "")).string("state")).isEqualTo("completed");
+
+        assertThat(data.resolve("orders/1.db")).hasContent("one");
+        assertThat(data.resolve("orders/ops/run/outrigger-run.json")).hasContent("{}");
+        assertThat(data.resolve(".outrigger/set-aside")).doesNotExist();
+    }
+
+    @Test
     void aNodeWithoutTablesSaysWhy() throws Exception {
         TestFiles.remove(data.resolve("orders"));
         write("app.db", "pages");

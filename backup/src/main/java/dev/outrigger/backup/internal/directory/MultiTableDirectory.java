@@ -222,7 +222,8 @@ final class MultiTableDirectory extends DataDirectory {
     boolean exists(TableName table) throws IOException {
         return whyNoDirectory(table).isEmpty()
                 && whyNoTable(table).isEmpty()
-                && Files.exists(root.resolve(table.value()), NOFOLLOW_LINKS);
+                && Files.exists(root.resolve(table.value()), NOFOLLOW_LINKS)
+                && !RunFiles.areAllOf(root.resolve(table.value()));
     }
 
     @Override

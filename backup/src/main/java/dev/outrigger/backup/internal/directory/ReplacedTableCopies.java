@@ -95,7 +95,7 @@ final class ReplacedTableCopies implements ReplacedTables {
             return Files.exists(table, NOFOLLOW_LINKS);
         }
         try (Stream<Path> entries = Files.list(table)) {
-            return entries.anyMatch(entry -> !entry.endsWith(TableDirectorySwap.ORIGIN));
+            return entries.anyMatch(entry -> !entry.endsWith(TableDirectorySwap.ORIGIN) && !RunFiles.areAllOf(entry));
         } catch (IOException | UncheckedIOException e) {
             return true;
         }
