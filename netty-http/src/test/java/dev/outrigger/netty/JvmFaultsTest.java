@@ -190,7 +190,7 @@ class JvmFaultsTest {
             return result;
         } catch (ConditionTimeoutException e) {
             throw new AssertionError(
-                    node.name() + " has not raised " + check + ":\n"
+                    node.name() + " has not raised " + check + ". It answers " + answer(node, check) + "\n"
                             + node.process().output(),
                     e);
         }
@@ -207,11 +207,14 @@ class JvmFaultsTest {
     }
 
     private static Optional<String> degraded(Node node, String check) {
+        return Optional.of(answer(node, check)).filter(body -> body.contains("\"status\":\"degraded\""));
+    }
+
+    private static String answer(Node node, String check) {
         try {
-            return Optional.of(node.get("/health/checks/" + check))
-                    .filter(body -> body.contains("\"status\":\"degraded\""));
+            return node.get("/health/checks/" + check);
         } catch (UncheckedIOException e) {
-            return Optional.empty(); // A node that is out of memory may drop a request.
+            return e.toString(); // A node that is out of memory may drop a request.
         }
     }
 }

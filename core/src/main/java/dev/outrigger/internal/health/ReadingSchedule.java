@@ -103,8 +103,6 @@ final class ReadingSchedule<T> extends CallSchedule<T> {
         } catch (UnsupportedOperationException | SecurityException | LinkageError e) {
             absent = true;
             return null;
-        } catch (OutOfMemoryError e) {
-            return null; // A full heap must not raise the checks of other faults.
         }
     }
 
@@ -127,6 +125,8 @@ final class ReadingSchedule<T> extends CallSchedule<T> {
         dueAt = result.elapsedNanos() + interval.get().toNanos();
         if (result.value().isPresent()) {
             note(Optional.empty(), ended, result.elapsedNanos());
+        } else if (ended.wasOutOfMemory()) {
+            return false; // A full heap must not raise the checks of other faults.
         } else if (result.redactedFailure().isPresent()) {
             note(Optional.of(FailureCode.ERROR), ended, result.elapsedNanos());
         } else {

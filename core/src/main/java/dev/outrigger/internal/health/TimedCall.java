@@ -40,8 +40,10 @@ final class TimedCall<T> implements Runnable {
 
     private volatile boolean started;
 
-    /** Written before the result. */
+    /** Written before the result, as is the next field. */
     private volatile boolean paused;
+
+    private volatile boolean outOfMemory;
 
     /** Used by the monitor thread only. */
     private boolean submitted;
@@ -112,6 +114,11 @@ final class TimedCall<T> implements Runnable {
         return paused;
     }
 
+    /** Returns whether the call has ended with an {@link OutOfMemoryError}. */
+    boolean wasOutOfMemory() {
+        return outOfMemory;
+    }
+
     @Nullable
     Result<T> result() {
         return result;
@@ -162,7 +169,6 @@ final class TimedCall<T> implements Runnable {
             Optional<T> value = Optional.ofNullable(call.call());
             return newResult(value, "The check returned null instead of a result.", Optional.empty(), List.of());
         } catch (Throwable thrown) {
-            paused = thrown instanceof HostCalls.PausedException;
             return failed(thrown);
         }
     }
@@ -171,6 +177,9 @@ final class TimedCall<T> implements Runnable {
     private Result<T> failed(Throwable thrown) {
         while (true) {
             try {
+                // Even these tests need memory, if they are the first to load a class.
+                paused = thrown instanceof HostCalls.PausedException;
+                outOfMemory = thrown instanceof OutOfMemoryError;
                 String failure = describe(thrown);
                 String redacted = thrown instanceof ExceptionText.UnusableReportException
                         ? failure
