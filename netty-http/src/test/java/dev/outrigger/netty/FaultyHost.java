@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 public final class FaultyHost {
 
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Lets the checks load their classes before the heap is full. The JVM never initializes a class again that has lacked memory. */
+    private static final long LEAK_DELAY_NANOS = TimeUnit.SECONDS.toNanos(8);
+
     private static final List<InputStream> FILES = new ArrayList<>();
 
     /** Keeps the compiler from leaving an allocation out. */
@@ -93,6 +97,7 @@ public final class FaultyHost {
      * all threads for good. At each {@link OutOfMemoryError} it gives 2 MiB back, as a failed request would. After the first, it only works.
      */
     private static void leak() {
+        LockSupport.parkNanos(LEAK_DELAY_NANOS);
         Session sessions = null;
         boolean leaks = true;
         for (int tick = 0; true; tick++) {
@@ -113,6 +118,7 @@ public final class FaultyHost {
 
     /** Leaks arrays that leave a quarter of each region of G1 empty, and goes on after each {@link OutOfMemoryError}. */
     private static void leakLargeObjects() {
+        LockSupport.parkNanos(LEAK_DELAY_NANOS);
         Session sessions = null;
         while (true) {
             try {

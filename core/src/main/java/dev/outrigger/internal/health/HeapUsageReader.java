@@ -12,9 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the {@link HeapUsage} of this JVM, and knows how the collectors differ. For one thread at a time. */
-final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
+class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
 
     /**
      * The collectors whose results say what is alive. The young collections of Serial, Parallel and ZGC are missing, since old garbage can
@@ -74,9 +75,13 @@ final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
             if (isOldGeneration) {
                 // The first full collection may come when the JVM thrashes, and then has no time to load the many
                 // classes of a GcInfo.
-                leastUsedBytes = pools.get(0).getCollectionUsage().getUsed();
+                readPools();
             } else {
-                readLastCollections(forced);
+                try {
+                    readLastCollections(forced);
+                } catch (OutOfMemoryError | LinkageError e) {
+                    readPools(); // A class of GcInfo whose initialization has lacked memory stays broken.
+                }
             }
             collections = count;
         }
@@ -117,6 +122,17 @@ final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
         collectors = known;
     }
 
+    /** Reads what each pool had after its last collection. That needs little memory, but shows no gaps, and lags behind with G1. */
+    private void readPools() {
+        long used = 0;
+        for (MemoryPoolMXBean pool : pools) {
+            MemoryUsage usage = pool.getCollectionUsage();
+            used += usage == null ? 0 : usage.getUsed();
+        }
+        leastUsedBytes = used;
+        usableBytes = maxBytes;
+    }
+
     /**
      * G1 counts the gap at the end of a region as free, so large objects can exhaust a heap that seems two thirds full. If
      * failed allocations have forced collections in vain, the heap holds no more than was in use before them. Shenandoah has such gaps too,
@@ -127,7 +143,7 @@ final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
         long mostBefore = 0;
         boolean inVain = forced;
         for (GarbageCollectorMXBean collector : collectors) {
-            GcInfo info = collector.getLastGcInfo();
+            GcInfo info = lastOf(collector);
             if (info != null && inVain) {
                 long before = used(info.getMemoryUsageBeforeGc());
                 mostBefore = Math.max(mostBefore, before);
@@ -140,6 +156,11 @@ final class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
         leastUsedBytes = last == null ? 0 : used(last.getMemoryUsageAfterGc());
         boolean hasGaps = inVain && leastUsedBytes > maxBytes / 2 && mostBefore < (1 - LEAST_GAIN) * maxBytes;
         usableBytes = hasGaps ? mostBefore : maxBytes;
+    }
+
+    @Nullable
+    GcInfo lastOf(GarbageCollectorMXBean collector) {
+        return collector.getLastGcInfo();
     }
 
     private long used(Map<String, MemoryUsage> usages) {
