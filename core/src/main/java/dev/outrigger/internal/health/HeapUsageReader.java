@@ -79,7 +79,7 @@ class HeapUsageReader implements Supplier<Optional<HeapUsage>> {
             } else {
                 try {
                     readLastCollections(forced);
-                } catch (OutOfMemoryError | LinkageError e) {
+                } catch (LinkageError e) {
                     readPools(); // A class of GcInfo whose initialization has lacked memory stays broken.
                 }
             }
