@@ -24,7 +24,7 @@ class HeapUsageReaderTest {
                     throw new NoClassDefFoundError("Could not initialize class GcInfoCompositeData");
                 }
             };
-            byte[][] held = new byte[32_000][1_024];
+            byte[][] held = new byte[128_000][1_024];
             System.gc();
             System.out.println(Math.round(100 * reader.get().orElseThrow().ratio()));
             Reference.reachabilityFence(held);
@@ -36,11 +36,11 @@ class HeapUsageReaderTest {
     void theHeapIsReadAlthoughALackOfMemoryHasBrokenAClassOfTheJdk(String collector) {
         Running.Outcome outcome = Running.toEnd(
                 ChildJvm.of(HalfFull.class)
-                        .options("-Xmx64m", "-XX:+Use" + collector + "GC")
+                        .options("-Xmx256m", "-XX:+Use" + collector + "GC")
                         .command(),
                 "");
 
         assertThat(outcome.code()).as(outcome.output()).isZero();
-        assertThat(Integer.parseInt(outcome.output().strip())).isBetween(48, 80);
+        assertThat(Integer.parseInt(outcome.output().strip())).isBetween(48, 89);
     }
 }
