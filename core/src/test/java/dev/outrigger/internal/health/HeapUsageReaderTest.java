@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class HeapUsageReaderTest {
 
-    /** Holds half of its heap, and prints the percentage that a reader without {@link GcInfo} finds. */
+    /** Holds half of its heap, and fails unless a reader without {@link GcInfo} finds that. */
     static final class HalfFull {
 
         private HalfFull() {}
@@ -26,7 +26,7 @@ class HeapUsageReaderTest {
             };
             byte[][] held = new byte[128_000][1_024];
             System.gc();
-            System.out.println(Math.round(100 * reader.get().orElseThrow().ratio()));
+            assertThat(reader.get().orElseThrow().ratio()).isBetween(0.48, 0.89);
             Reference.reachabilityFence(held);
         }
     }
@@ -41,6 +41,5 @@ class HeapUsageReaderTest {
                 "");
 
         assertThat(outcome.code()).as(outcome.output()).isZero();
-        assertThat(Integer.parseInt(outcome.output().strip())).isBetween(48, 89);
     }
 }
