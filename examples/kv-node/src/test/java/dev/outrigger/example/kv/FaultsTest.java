@@ -77,11 +77,13 @@ final class FaultsTest {
         FaultTable.Row row = FaultTable.row("full disk");
         int logged = node.log().length();
         Path ballast = data.resolve("ballast");
-        fill(ballast);
+        try {
+            fill(ballast);
 
-        row.awaitOn(node::get, () -> node.log().substring(logged));
-
-        Files.delete(ballast);
+            row.awaitOn(node::get, () -> node.log().substring(logged));
+        } finally {
+            Files.delete(ballast);
+        }
         awaitGreen();
     }
 
@@ -91,12 +93,15 @@ final class FaultsTest {
         FaultTable.Row row = FaultTable.row("full state directory");
         int logged = node.log().length();
         Path ballast = state.resolve("ballast");
-        fill(ballast);
+        try {
+            fill(ballast);
 
-        row.awaitOn(node::get, () -> node.log().substring(logged));
-        assertThat(node.post("/api/v1/backup", backup("refused")).statusCode()).isEqualTo(507);
-
-        Files.delete(ballast);
+            row.awaitOn(node::get, () -> node.log().substring(logged));
+            assertThat(node.post("/api/v1/backup", backup("refused")).statusCode())
+                    .isEqualTo(507);
+        } finally {
+            Files.delete(ballast);
+        }
         awaitGreen();
     }
 

@@ -32,7 +32,7 @@ public final class FaultTable {
      * @param livez the status code of {@code /livez}, or {@code none} if the node does not answer
      * @param ready the same for {@code /ready}
      * @param quick the same for {@code /health/quick}
-     * @param status the start of {@code message} in {@code /api/v1/status}
+     * @param status the start of {@code message} in {@code /api/v1/status}, or several with {@code , later} between them
      * @param metric a line of {@code /metrics}, or a comparison such as {@code errors_total > 0}
      * @param log a part of the log
      */
@@ -59,7 +59,10 @@ public final class FaultTable {
             assertThat(code(get, "/ready")).as("/ready").isEqualTo(ready);
             assertThat(code(get, "/health/quick")).as("/health/quick").isEqualTo(quick);
             if (!status.isEmpty()) {
-                assertThat(get.apply("/api/v1/status").body()).contains("\"message\":\"" + status);
+                String[] messages = Stream.of(status.split(", later "))
+                        .map(message -> "\"message\":\"" + message)
+                        .toArray(String[]::new);
+                assertThat(get.apply("/api/v1/status").body()).containsAnyOf(messages);
             }
             if (!metric.isEmpty()) {
                 assertThat(get.apply("/metrics").body().lines()).anyMatch(this::isMetric);
