@@ -171,7 +171,8 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
      *     not create a missing table: the restore moves such a directory to {@code .outrigger/set-aside}
      * @param opener opens a table again, or one that is new. If it throws, the table stays closed, and the library
      *     calls it again with pauses until it returns. It is never called at the same time as another action for the
-     *     same table. After a failed restore, it is not called for a table that has no directory
+     *     same table. After a failed restore, it is not called for a table whose directory is missing. A directory that holds only
+     *     the files of {@code runFile} counts as missing
      */
     public static DirectoryTablesBuilder builder(Path root, TableAction closer, TableAction opener) {
         return new DirectoryTablesBuilder(root, false, closer, opener);

@@ -118,7 +118,7 @@ final class MultiTableDirectory extends DataDirectory {
     /** Tells whether the directory of a table is gone. Fails if that of the library is gone too, as on a volume that is missing for now. */
     @Override
     boolean isDeleted(TableName table) throws IOException {
-        boolean isGone = Files.notExists(directory(table), NOFOLLOW_LINKS);
+        boolean isGone = RunFiles.isMissingOrOnlyThem(directory(table));
         if (isGone && !Files.exists(own)) {
             throw new NoSuchFileException(own.toString());
         }

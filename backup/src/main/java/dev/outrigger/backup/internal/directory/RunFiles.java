@@ -55,6 +55,11 @@ final class RunFiles {
         }
     }
 
+    /** Tells whether a directory does not exist, or has only these files. */
+    static boolean isMissingOrOnlyThem(Path directory) {
+        return Files.notExists(directory, NOFOLLOW_LINKS) || areAllOf(directory);
+    }
+
     /**
      * Moves them from a table that a restore has replaced to the same places in the new one. A rename keeps them open and locked. A failure
      * is only logged, since it costs no data.

@@ -59,10 +59,12 @@ final class TableActions {
      * table runs before it has a file.
      */
     boolean mayBeOpen(TableName table) throws IOException {
-        return settings.isOneTable
-                || hasSeen(table)
-                || data.exists(table)
-                || OpenFiles.isAnyOpen(settings.process, data.realDirectory(table));
+        return settings.isOneTable || hasSeen(table) || data.exists(table) || hasOpenFile(table);
+    }
+
+    /** Tells whether the host has a file of a table open or mapped. */
+    boolean hasOpenFile(TableName table) throws IOException {
+        return OpenFiles.isAnyOpen(settings.process, data.realDirectory(table), RunFiles::isName);
     }
 
     /**

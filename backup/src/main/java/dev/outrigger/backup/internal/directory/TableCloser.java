@@ -1,8 +1,5 @@
 package dev.outrigger.backup.internal.directory;
 
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-
-import dev.outrigger.backup.internal.disk.OpenFiles;
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.host.SetAsideDirectory;
 import dev.outrigger.backup.internal.host.TableException;
@@ -11,7 +8,6 @@ import dev.outrigger.internal.file.FileTree;
 import dev.outrigger.internal.health.HostCalls;
 import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 
@@ -36,8 +32,15 @@ final class TableCloser {
 
     /** Notes the directories that the host is about to open. Does not ask the host which are tables, since it has not started yet. */
     void noteDirectories() throws IOException {
-        if (!settings.isOneTable) {
-            FileTree.list(settings.root).forEach(entry -> data.actions.note(String.valueOf(entry.getFileName())));
+        if (settings.isOneTable) {
+            return;
+        }
+        MountPoints mounts = MountPoints.read(settings.process);
+        for (Path entry : FileTree.list(settings.root.toRealPath())) {
+            // An entry with a mount point is not read, since it may hold backups and hang.
+            if (mounts.find(entry).isPresent() || !RunFiles.areAllOf(entry)) {
+                data.actions.note(String.valueOf(entry.getFileName()));
+            }
         }
     }
 
@@ -46,9 +49,12 @@ final class TableCloser {
         data.actions.note(table.value());
     }
 
-    /** Tells whether a table lacks its directory. That is never so for the only table, which the host opens even on an empty disk. */
+    /**
+     * Tells whether a table lacks its directory, or has only {@link RunFiles} in it. That is never so for the only table, which the host opens
+     * even on an empty disk.
+     */
     boolean isMissing(TableName table) throws IOException {
-        return !settings.isOneTable && Files.notExists(data.directory(table), NOFOLLOW_LINKS);
+        return !settings.isOneTable && RunFiles.isMissingOrOnlyThem(data.directory(table));
     }
 
     /**
@@ -93,6 +99,7 @@ final class TableCloser {
             return;
         }
         Path place = setAside(table);
+        RunFiles.move(place.resolve(table.value()), data.directory(table));
         LOG.warn(
                 "The close action has created the directory of table {}, which was missing. The restore has moved it to {}."
                         + " Delete it unless it has writes that you need",
@@ -119,7 +126,7 @@ final class TableCloser {
     private void setAsideAfterFailure(TableName table, Exception failure) {
         note(table); // The engine knows the table now, so a further failure counts too.
         try {
-            if (!hasOpenFile(table)) {
+            if (!data.actions.hasOpenFile(table)) {
                 setAsideNewDirectory(table);
             }
         } catch (IOException e) {
@@ -166,9 +173,5 @@ final class TableCloser {
                             + " Restore it again, or put the directory back and restart the node",
                     table);
         }
-    }
-
-    private boolean hasOpenFile(TableName table) throws IOException {
-        return OpenFiles.isAnyOpen(settings.process, data.realDirectory(table));
     }
 }

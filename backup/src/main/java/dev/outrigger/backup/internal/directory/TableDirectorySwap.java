@@ -109,13 +109,13 @@ final class TableDirectorySwap {
     /**
      * Replaces the table.
      *
-     * @param movesOld if not, a table that is there stays, and the swap fails
+     * @param movesOld if not, a table that is there stays, and the swap fails. A directory with only {@link RunFiles} is no table
      * @throws IOException if this failed; {@link #recover} puts the old table back
      */
     void run(boolean movesOld) throws IOException {
         write(exchanging, "");
         write(staged.resolve(ORIGIN), restore.value());
-        if (movesOld && Files.exists(table, NOFOLLOW_LINKS)) {
+        if (Files.exists(table, NOFOLLOW_LINKS) && (movesOld || RunFiles.areAllOf(table))) {
             move(table, replaced);
         }
         move(staged, table);

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ public final class OpenFiles {
     private final List<Path> opened = new ArrayList<>();
 
     private int descriptorCount;
-    private boolean hasAny;
+    private boolean hasMapping;
 
     /**
      * The use of one file, by all its descriptors and mappings.
@@ -132,14 +133,21 @@ public final class OpenFiles {
     /**
      * Tells whether a file below a directory is open or mapped, even if it is only read, or deleted. Returns false if the system does not
      * tell it.
+     *
+     * @param ignoredName selects the open files that do not count, by their names alone
      */
-    public static boolean isAnyOpen(Path process, Path directory) throws IOException {
-        return read(process, directory).hasAny;
+    public static boolean isAnyOpen(Path process, Path directory, Predicate<String> ignoredName) throws IOException {
+        OpenFiles open = read(process, directory);
+        return open.hasMapping
+                || !open.opened.stream()
+                        .map(file -> DELETED.matcher(String.valueOf(file.getFileName()))
+                                .replaceFirst(""))
+                        .allMatch(ignoredName);
     }
 
     /** Tells whether a file below a directory is mapped, even if it is only read. Returns false if the system does not tell it. */
     public static boolean isAnyMapped(Path process, Path directory) throws IOException {
-        return readMappings(process, directory).hasAny;
+        return readMappings(process, directory).hasMapping;
     }
 
     /**
@@ -269,7 +277,6 @@ public final class OpenFiles {
                     // The path comes first: to ask a file on a hung mount for its identity would block.
                     Path path = Files.readSymbolicLink(descriptor);
                     if (path.startsWith(directory)) {
-                        hasAny = true;
                         opened.add(path);
                     }
                     Use use = path.startsWith(directory) ? useOf(descriptor) : Use.NONE;
@@ -324,7 +331,7 @@ public final class OpenFiles {
     private void readMappings(Path directory) throws IOException {
         String below = " " + directory + "/";
         forEachMapping(line -> {
-            hasAny |= line.contains(below);
+            hasMapping |= line.contains(below);
             if (isSharedAndWritable(line)) {
                 addMapping(fieldsOf(line), directory);
             }

@@ -12,6 +12,7 @@ import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableExistsException;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.internal.file.FileTree;
+import dev.outrigger.internal.probe.RunFile;
 import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +20,7 @@ import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -299,6 +301,67 @@ class MissingDirectoryTest {
 
         open.get(0).close();
         assertThat(host.contents(ORDERS)).containsValue("flushed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTableWithOnlyRunFilesIsNewWhetherTheCloseActionFailsOrCreatesIt(boolean closeFails) throws Exception {
+        closer = closeFails ? FAILS : table -> host.write("orders/1.log", "flushed");
+        Path run = host.root.resolve("orders/run");
+        RunFile runFile = RunFile.open(run);
+        try (runFile) {
+            start();
+
+            restore();
+
+            runFile.end(Instant.EPOCH);
+        }
+        assertThat(host.contents(ORDERS)).containsAllEntriesOf(RESTORED);
+        assertThat(run.resolve("outrigger-run.json")).content().contains("1970-01-01");
+        if (!closeFails) {
+            assertThat(setAside()).hasContent("flushed");
+        }
+    }
+
+    @Test
+    void undoingTheRestoreOfATableWithOnlyRunFilesOpensNothingAndKeepsThem() throws Exception {
+        host.write("orders/outrigger-run.json", "run");
+        opener = FAILS;
+        start();
+
+        assertThatThrownBy(this::restore).hasMessage("the host fails");
+
+        assertThat(calls).containsExactly("close [run]", "open [restored]", "close [restored]");
+        assertThat(host.contents(ORDERS)).isEqualTo(Map.of("outrigger-run.json", "run"));
+    }
+
+    @Test
+    void aTableThatAClientCreatesBesideRunFilesAfterTheLastCheckStays() throws Exception {
+        host.write("orders/outrigger-run.json", "run");
+        steps = step -> {
+            if (step.equals("write exchanging")) {
+                assertThatCode(() -> host.write("orders/1.log", "acknowledged")).doesNotThrowAnyException();
+            }
+        };
+        start();
+
+        assertThatThrownBy(this::restore).isInstanceOf(TableExistsException.class);
+
+        assertThat(host.contents(ORDERS)).isEqualTo(Map.of("1.log", "acknowledged", "outrigger-run.json", "run"));
+    }
+
+    @Test
+    void aDeletedRunFileThatIsStillOpenLeavesTheTableNew() throws Exception {
+        closer = FAILS;
+        RunFile runFile = RunFile.open(host.root.resolve("orders/run"));
+        try (runFile) {
+            start();
+            FileTree.delete(host.root.resolve("orders"));
+
+            restore();
+        }
+
+        assertThat(host.contents(ORDERS)).isEqualTo(RESTORED);
     }
 
     private Path setAside() throws IOException {
