@@ -82,7 +82,7 @@ final class FaultsTest {
 
             row.awaitOn(node::get, () -> node.log().substring(logged));
         } finally {
-            Files.delete(ballast);
+            Files.deleteIfExists(ballast);
         }
         awaitGreen();
     }
@@ -100,7 +100,7 @@ final class FaultsTest {
             assertThat(node.post("/api/v1/backup", backup("refused")).statusCode())
                     .isEqualTo(507);
         } finally {
-            Files.delete(ballast);
+            Files.deleteIfExists(ballast);
         }
         awaitGreen();
     }
