@@ -163,7 +163,8 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
      * subdirectory is the name of the table. Tables are restored one by one, so directories that belong together must
      * be {@linkplain #oneTable one table}.
      *
-     * @param root the directory with the tables, on one file system
+     * @param root the directory with the tables, on one file system. The directory of a table counts as missing if it holds only the files
+     *     of {@code runFile}
      * @param closer closes a table, if it is open: when it returns, nobody uses the files until the opener is called. Reads and writes wait
      *     or fail meanwhile. If it throws, the job of the table fails. The opener is then called if no file of the table is open, which
      *     only Linux tells. Otherwise the table counts as open. Each restore calls it, even for a table that does not exist. Its exception
@@ -171,8 +172,7 @@ public final class DirectoryTables extends TableLayoutOwner implements BackupSou
      *     not create a missing table: the restore moves such a directory to {@code .outrigger/set-aside}
      * @param opener opens a table again, or one that is new. If it throws, the table stays closed, and the library
      *     calls it again with pauses until it returns. It is never called at the same time as another action for the
-     *     same table. After a failed restore, it is not called for a table whose directory is missing. A directory that holds only
-     *     the files of {@code runFile} counts as missing
+     *     same table. After a failed restore, it is not called for a table whose directory is missing.
      */
     public static DirectoryTablesBuilder builder(Path root, TableAction closer, TableAction opener) {
         return new DirectoryTablesBuilder(root, false, closer, opener);

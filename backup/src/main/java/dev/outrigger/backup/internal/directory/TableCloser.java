@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.directory;
 
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
+import dev.outrigger.backup.internal.host.RestoreMarkerFile;
 import dev.outrigger.backup.internal.host.SetAsideDirectory;
 import dev.outrigger.backup.internal.host.TableException;
 import dev.outrigger.backup.spi.TableName;
-import dev.outrigger.internal.file.FileTree;
 import dev.outrigger.internal.health.HostCalls;
 import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
@@ -36,11 +36,19 @@ final class TableCloser {
             return;
         }
         MountPoints mounts = MountPoints.read(settings.process);
-        for (Path entry : FileTree.list(settings.root.toRealPath())) {
-            // An entry with a mount point is not read, since it may hold backups and hang.
-            if (mounts.find(entry).isPresent() || !RunFiles.areAllOf(entry)) {
-                data.actions.note(String.valueOf(entry.getFileName()));
+        for (RestoreMarkerFile entry : data.markerFiles()) {
+            if (mayHaveData(data.realDirectory(entry.table()), mounts)) {
+                note(entry.table());
             }
+        }
+    }
+
+    /** Does not read a directory with a mount point, since that may hold backups and hang. */
+    private static boolean mayHaveData(Path directory, MountPoints mounts) {
+        try {
+            return mounts.find(directory).isPresent() || !RunFiles.areAllOf(directory);
+        } catch (IOException e) {
+            return true; // The system does not tell its mount points.
         }
     }
 

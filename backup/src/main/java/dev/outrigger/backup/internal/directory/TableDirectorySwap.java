@@ -143,6 +143,9 @@ final class TableDirectorySwap {
             move(table, staged);
         }
         if (Files.exists(replaced, NOFOLLOW_LINKS)) {
+            if (RunFiles.areAllOf(table)) { // The sidecar has started first.
+                RunFiles.move(table, replaced);
+            }
             if (Files.isDirectory(table, NOFOLLOW_LINKS) && FileTree.list(table).isEmpty()) {
                 delete(table); // Start scripts create the directory if it is missing.
             }

@@ -214,6 +214,18 @@ class KilledExchangeTest {
     }
 
     @Test
+    void aSidecarThatStartsFirstAndWritesItsRunFileIntoTheMissingTableStopsNoRecovery() throws Exception {
+        TestHost host = start("data", true);
+        host.write("orders/run/outrigger-run.json", "killed");
+        assertThat(restoreIsKilled(host, 3)).isTrue();
+        host.write("orders/run/outrigger-run.json", "running");
+
+        host.start(step -> {});
+
+        assertThat(host.contents(ORDERS)).isEqualTo(Map.of("1.log", "old", "run/outrigger-run.json", "running"));
+    }
+
+    @Test
     void aHostThatCreatesTheMissingTableAgainLosesNeither() throws Exception {
         TestHost host = start("data", true);
         assertThat(restoreIsKilled(host, 3)).isTrue();
