@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.context;
 
+import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.store.Location;
 import java.nio.file.Path;
@@ -13,12 +14,14 @@ import java.util.function.ToIntBiFunction;
  * @param maxPieceBytes how many bytes of the tar one piece holds at most. All other lengths of pieces follow from it
  * @param spoolDirectory for long lists of pieces; need not exist
  * @param reuseLimit creates a separate limit for each job, so that no job waits for the shards of another one whose store hangs
+ * @param embeddedBytes by how much embedded files may lengthen a manifest
  */
 public record PieceSettings(
         ToIntBiFunction<Location, RuleName> seriesLength,
         int maxPieceBytes,
         Path spoolDirectory,
-        Supplier<BasePieceMemoryLimit> reuseLimit) {
+        Supplier<BasePieceMemoryLimit> reuseLimit,
+        int embeddedBytes) {
 
     /** Eight pieces fit into 32 MiB, and each piece is one request. */
     public static final int MAX_PIECE_BYTES = 4 << 20;
@@ -26,8 +29,8 @@ public record PieceSettings(
     /** The settings of a node that makes only full backups. */
     public static final PieceSettings NONE = new PieceSettings((location, rule) -> 0, MAX_PIECE_BYTES, Path.of(""));
 
-    /** Creates the settings of a node, with the usual limit of reuse. */
+    /** Creates the settings of a node, with the usual limits. */
     public PieceSettings(ToIntBiFunction<Location, RuleName> seriesLength, int maxPieceBytes, Path spoolDirectory) {
-        this(seriesLength, maxPieceBytes, spoolDirectory, BasePieceMemoryLimit::new);
+        this(seriesLength, maxPieceBytes, spoolDirectory, BasePieceMemoryLimit::new, ManifestCodec.MAX_EMBEDDED_BYTES);
     }
 }

@@ -248,7 +248,7 @@ public final class BackupRepository implements AutoCloseable {
 
     /** Opens the stored bytes of a data file for reading, if it exists. */
     public Optional<InputStream> read(BackupFile file) throws IOException {
-        return StoredFileReader.of(store, file.name()).open(file.bytes());
+        return StoredFileReader.of(store, file).open(file.bytes());
     }
 
     /**
@@ -273,9 +273,14 @@ public final class BackupRepository implements AutoCloseable {
      */
     public List<Optional<StoredObject>> statReadable(List<BackupFile> files) throws IOException {
         Map<ObjectName, StoredObject> listed = BatchObjectLookup.findReadable(
-                store, files.stream().map(BackupFile::name).toList());
+                store,
+                files.stream()
+                        .filter(file -> !file.isEmbedded())
+                        .map(BackupFile::name)
+                        .toList());
         List<Optional<ObjectStatus>> found = requests().map(files, file -> {
-            Optional<StoredObject> object = Optional.ofNullable(listed.get(file.name()));
+            Optional<StoredObject> object =
+                    Optional.ofNullable(file.isEmbedded() ? file.asStored() : listed.get(file.name()));
             // A listing may miss a file or lag behind, so it is no proof of damage.
             return file.findDamage(object).isEmpty()
                     ? object.map(intact -> new ObjectStatus(intact, false))

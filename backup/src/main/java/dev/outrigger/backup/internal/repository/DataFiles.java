@@ -48,9 +48,6 @@ public final class DataFiles {
         this.encryption = encryption;
     }
 
-    /** Metadata that was just written. */
-    public record Written(BackupFile file, StoredObject stored) {}
-
     /** Returns to whom new files are encrypted. */
     public Recipients recipients() {
         return encryption.recipients();
@@ -122,12 +119,9 @@ public final class DataFiles {
                 .readAllBytes();
     }
 
-    /** Writes the metadata of a table under a name that is free. */
-    public Written writeMetadata(ObjectName name, byte[] document) throws IOException {
-        byte[] content = recipients().encrypted(document);
-        return new Written(
-                new BackupFile(name, content.length, Sha256.of(content), recipients()),
-                store.putIfAbsent(name, content));
+    /** Writes the stored bytes of a table's metadata under a name that is free. */
+    public StoredObject writeMetadata(ObjectName name, byte[] content) throws IOException {
+        return store.putIfAbsent(name, content);
     }
 
     /**
@@ -141,11 +135,11 @@ public final class DataFiles {
         BackupFile file = table.metadata()
                 .orElseThrow(() -> new BadManifestException("table " + table.name() + " is not in the backup"));
         UnaryOperator<InputStream> decryption = decryption(file);
-        byte[] stored = StoredFileReader.of(store, file.name())
+        byte[] stored = StoredFileReader.of(store, file)
                 .read(TableMetadata.MAX_BYTES + MAX_ENCRYPTION_BYTES)
                 .orElseThrow(() -> new BadManifestException(Damage.missing(file.name())));
         if (!file.matches(stored.length, Sha256.of(stored))) {
-            throw new BadManifestException(Damage.differs(file.name()));
+            throw new BadManifestException(file.differs());
         }
         TableMetadata metadata = file.recipients().encrypt()
                 ? decrypt(decryption.apply(new ByteArrayInputStream(stored)), file, table.name())
@@ -177,7 +171,7 @@ public final class DataFiles {
     /** Reads every stored byte of a file, and tells whether it has the expected length and hash. Needs no key. */
     public boolean matchesHash(BackupFile file, TransferControl transferControl)
             throws IOException, InterruptedException {
-        Optional<InputStream> found = StoredFileReader.of(store, file.name()).open(file.bytes());
+        Optional<InputStream> found = StoredFileReader.of(store, file).open(file.bytes());
         return found.isPresent() && file.matches(found.get(), transferControl);
     }
 }

@@ -193,6 +193,7 @@ public final class FileRemoval {
     public void collectDeleted(List<Manifest> tombstones, BiConsumer<BackupId, String> leftAlone) throws IOException {
         List<ObjectName> named = tombstones.stream()
                 .flatMap(Manifest::files)
+                .filter(file -> !file.isEmbedded())
                 .map(BackupFile::name)
                 .toList();
         collect(named, BatchObjectLookup.findDataFiles(store, named));

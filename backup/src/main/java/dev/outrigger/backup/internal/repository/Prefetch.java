@@ -5,15 +5,16 @@ import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.repository.pieces.PieceListReader;
 import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.internal.store.ObjectStore;
 import dev.outrigger.backup.spi.Throttle;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,8 +40,11 @@ public final class Prefetch {
     /** Nothing is unpacked while a batch is fetched, so a batch of fewer files would cost more time than it saves. */
     static final int MIN_BATCH_ITEMS = 8;
 
-    private final List<Item> items;
-    private final Set<ObjectName> names;
+    private final List<Item> items = new ArrayList<>();
+
+    /** The position of the item that each name belongs to. */
+    private final Map<ObjectName, Integer> positions = new HashMap<>();
+
     private final long batchBytes;
 
     /** The first item that was in no batch. Guarded by this. */
@@ -77,6 +81,23 @@ public final class Prefetch {
             return shard.flatMap(ManifestShard::pieces).isPresent();
         }
 
+        /** Returns the names that a reader asks the store for first: that of the file, or those of the pieces in an embedded list. */
+        List<ObjectName> names() {
+            Optional<byte[]> embedded = file.embedded();
+            if (embedded.isEmpty()) {
+                return List.of(file.name());
+            }
+            try {
+                return hasPieces()
+                        ? PieceListReader.piecesOf(shard.orElseThrow(), embedded.get()).stream()
+                                .map(piece -> piece.name().file())
+                                .toList()
+                        : List.of();
+            } catch (IOException e) {
+                return List.of(); // Its reader finds the damage.
+            }
+        }
+
         private long bytes() {
             return shard.map(ManifestShard::sizeBytes).orElse(file.bytes());
         }
@@ -93,44 +114,46 @@ public final class Prefetch {
                 throttle.equals(Throttle.NONE) ? MAX_BATCH_BYTES : THROTTLED_BATCH_BYTES,
                 Runtime.getRuntime().maxMemory() / BATCHES_IN_HEAP);
         long small = batchBytes / MIN_BATCH_ITEMS;
-        this.items = items.stream()
+        items.stream()
                 .filter(item -> item.file().bytes() <= small)
                 .map(item -> item.bytes() <= small ? item : Item.document(item.file()))
-                .toList();
-        this.names = this.items.stream().map(item -> item.file().name()).collect(Collectors.toSet());
+                .forEach(this::add);
+    }
+
+    private void add(Item item) {
+        List<ObjectName> names = item.names();
+        if (!names.isEmpty()) {
+            names.forEach(name -> positions.put(name, items.size()));
+            items.add(item);
+        }
     }
 
     /** Returns a view of a repository that reads through this prefetch. It needs no closing. */
     public BackupRepository at(BackupRepository repository, JobControl control) {
         return repository.requests().limit() == 1 || items.size() < 2
                 ? repository
-                : repository.through(
-                        store -> new PrefetchingStore(store, name -> file(name, store, control), this::take));
+                : repository.through(store -> new PrefetchingStore(store, name -> file(name, store, control)));
     }
 
     private Optional<byte[]> file(ObjectName name, ObjectStore store, JobControl control) throws IOException {
         // A reader that asks for the manifest or a large file must not wait for a batch.
-        if (batches.stream().noneMatch(batch -> batch.covers(name)) && names.contains(name)) {
+        Integer position = positions.get(name);
+        if (position != null
+                && batches.stream()
+                        .noneMatch(
+                                batch -> batch.covers(items.get(position).file().name()))) {
             control.awaitSlot();
-            StoreWaitTracker.current().call(() -> fetchFrom(name, RetryingStore.plain(store), control));
+            StoreWaitTracker.current().call(() -> fetchFrom(position, RetryingStore.plain(store), control));
         }
         if (store instanceof RetryingStore retrying && batches.stream().anyMatch(PrefetchBatch::hasFailed)) {
             retrying.plainHasFailed();
         }
-        return take(name);
-    }
-
-    private Optional<byte[]> take(ObjectName name) {
         return batches.stream().flatMap(batch -> batch.take(name).stream()).findFirst();
     }
 
-    /** Fetches the batch that contains a file. Returns false if the file is not among the remaining items. */
-    private synchronized boolean fetchFrom(ObjectName name, ObjectStore store, JobControl control) throws IOException {
-        int wanted = next;
-        while (wanted < items.size() && !items.get(wanted).file().name().equals(name)) {
-            wanted++;
-        }
-        if (wanted == items.size()) {
+    /** Fetches the batch that contains an item. Returns false if it is not among the remaining items. */
+    private synchronized boolean fetchFrom(int wanted, ObjectStore store, JobControl control) throws IOException {
+        if (wanted < next) {
             return false;
         }
         // Parallel readers overtake each other, but a long gap is a table that the job has left out.

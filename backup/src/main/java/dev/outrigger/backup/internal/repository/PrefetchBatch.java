@@ -69,7 +69,7 @@ final class PrefetchBatch {
     /** Returns the pieces that are wanted with the file. */
     private List<Piece> fetchFile(Item item, ObjectStore store, JobControl control) throws IOException {
         BackupFile file = item.file();
-        Optional<byte[]> found = read(store, file.name(), file.bytes(), control);
+        Optional<byte[]> found = file.isEmbedded() ? file.embedded() : read(store, file.name(), file.bytes(), control);
         if (found.isEmpty()) {
             return List.of();
         }

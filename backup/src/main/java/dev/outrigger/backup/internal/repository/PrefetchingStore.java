@@ -15,18 +15,16 @@ import java.util.Optional;
 final class PrefetchingStore extends ReadForwardingStore {
 
     private final Source files;
-    private final Source pieces;
 
-    /** Supplies the content of prefetched files. */
+    /** Supplies the content of prefetched files and pieces. */
     @FunctionalInterface
     interface Source {
         Optional<byte[]> take(ObjectName name) throws IOException;
     }
 
-    PrefetchingStore(ObjectStore store, Source files, Source pieces) {
+    PrefetchingStore(ObjectStore store, Source files) {
         super(store);
         this.files = files;
-        this.pieces = pieces;
     }
 
     @Override
@@ -43,7 +41,7 @@ final class PrefetchingStore extends ReadForwardingStore {
 
     @Override
     public ObjectStore pieces() throws IOException {
-        return new PrefetchingStore(store.pieces(), pieces, pieces);
+        return new PrefetchingStore(store.pieces(), files);
     }
 
     @Override

@@ -99,7 +99,9 @@ final class ShowCommand extends LocationCommand {
                     DisplayFormats.size(shard.sizeBytes()),
                     DisplayFormats.size(shard.rawBytes()),
                     shard.node(),
-                    shard.file().name().value()));
+                    shard.file().isEmbedded()
+                            ? "(embedded in the manifest)"
+                            : shard.file().name().value()));
         }
         output.line("");
         output.table(rows);

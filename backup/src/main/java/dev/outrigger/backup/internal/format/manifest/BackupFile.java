@@ -13,6 +13,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
+import java.util.Base64;
 import java.util.Optional;
 
 /**
@@ -20,8 +21,14 @@ import java.util.Optional;
  *
  * @param sha256 of the whole file, as it is stored
  * @param recipients to which the file is encrypted; a document names them once for all its files
+ * @param content the stored bytes in Base64, if the file is <em>embedded</em> in the manifest. The location then has no file of its name
  */
-public record BackupFile(ObjectName name, long bytes, Sha256 sha256, Recipients recipients) {
+public record BackupFile(ObjectName name, long bytes, Sha256 sha256, Recipients recipients, Optional<String> content) {
+
+    private static final String CONTENT = "content";
+
+    /** What the field adds to a manifest besides its text: its name, four quotes, a colon and a comma. */
+    private static final int FIELD_BYTES = CONTENT.length() + 6;
 
     private static final int CHUNK_BYTES = 1 << 18;
 
@@ -30,6 +37,47 @@ public record BackupFile(ObjectName name, long bytes, Sha256 sha256, Recipients 
         if (bytes < 0) {
             throw new IllegalArgumentException("bytes of " + name + ": " + bytes + " (expected: >= 0)");
         }
+    }
+
+    /** Creates the entry of a file at the location. */
+    public BackupFile(ObjectName name, long bytes, Sha256 sha256, Recipients recipients) {
+        this(name, bytes, sha256, recipients, Optional.empty());
+    }
+
+    /** Returns a copy that has its stored bytes with it. */
+    public BackupFile embedding(byte[] stored) {
+        return new BackupFile(
+                name, bytes, sha256, recipients, Optional.of(Base64.getEncoder().encodeToString(stored)));
+    }
+
+    public boolean isEmbedded() {
+        return content.isPresent();
+    }
+
+    /** Returns by how many bytes the content lengthens a manifest. */
+    public long embeddedBytes() {
+        return content.map(text -> text.length() + FIELD_BYTES).orElse(0);
+    }
+
+    /** Returns the stored bytes of an embedded file. The caller checks their hash, so that damage in them costs no other file. */
+    public Optional<byte[]> embedded() {
+        try {
+            return content.map(Base64.getDecoder()::decode);
+        } catch (IllegalArgumentException e) {
+            return Optional.of(new byte[0]); // No file is empty, so its hash shows the damage.
+        }
+    }
+
+    /** Describes this file as a store would, for a caller that needs no version. */
+    public StoredObject asStored() {
+        return new StoredObject(name, bytes, "");
+    }
+
+    /** Returns the damage of this file if it does not have its hash. */
+    public Damage differs() {
+        return isEmbedded()
+                ? Damage.corrupt(name, "is embedded in the manifest, and has changed there since it was written")
+                : Damage.differs(name);
     }
 
     /** Tells why what is at the location cannot be this file, without reading it; empty if it has the right length. */
@@ -69,10 +117,16 @@ public record BackupFile(ObjectName name, long bytes, Sha256 sha256, Recipients 
 
     void write(JsonWriter json) {
         json.field("file", name.value()).field("bytes", bytes).field("sha256", sha256.hex());
+        content.ifPresent(text -> json.field(CONTENT, text));
     }
 
     /** Reads a file of a document. The caller gives the name, because a forged document could name a file of another backup. */
     static BackupFile read(JsonObject json, ObjectName name, Recipients recipients) {
-        return new BackupFile(name, json.longValue("bytes"), new Sha256(json.string("sha256")), recipients);
+        return new BackupFile(
+                name,
+                json.longValue("bytes"),
+                new Sha256(json.string("sha256")),
+                recipients,
+                json.optionalString(CONTENT));
     }
 }

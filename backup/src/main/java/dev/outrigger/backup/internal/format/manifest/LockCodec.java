@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 public final class LockCodec {
 
-    public static final int MAX_BYTES = 32 * 1024 * 1024;
+    public static final int MAX_BYTES = 32 * 1024 * 1024 + ManifestCodec.MAX_EMBEDDED_BYTES;
 
     /** Versions 1 and 2 have no number. */
     private static final int FORMAT_VERSION = 3;

@@ -7,6 +7,7 @@ import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.store.StoreCapabilities;
 import dev.outrigger.backup.spi.TableName;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -42,11 +43,11 @@ public record Manifest(
         Optional<Instant> lockedUntil,
         Optional<TombstoneDetails> deletion) {
 
+    private static final Comparator<ManifestTable> BY_NAME = Comparator.comparing(ManifestTable::name);
+
     /** @throws ArithmeticException if the sum of the lengths of the files, or of their contents, overflows */
     public Manifest {
-        tables = tables.stream()
-                .sorted(Comparator.comparing(ManifestTable::name))
-                .toList();
+        tables = tables.stream().sorted(BY_NAME).toList();
         requireNoOverflow(tables.stream().mapToLong(ManifestTable::rawBytes));
         requireNoOverflow(LongStream.concat(
                 tables.stream().flatMap(ManifestTable::files).mapToLong(BackupFile::bytes),
@@ -92,8 +93,10 @@ public record Manifest(
                 id, timestamp, origin, product, token, status, capabilities, location, tables, lockedUntil, other);
     }
 
+    /** Finds a table by binary search, since a job looks for each of them. */
     public Optional<ManifestTable> table(TableName name) {
-        return tables.stream().filter(table -> table.name().equals(name)).findFirst();
+        int index = Collections.binarySearch(tables, ManifestTable.failed(name, ""), BY_NAME);
+        return index < 0 ? Optional.empty() : Optional.of(tables.get(index));
     }
 
     /** Returns the tables that the backup contains, without those that have failed. */
@@ -130,7 +133,7 @@ public record Manifest(
         return tables.stream().flatMap(table -> table.shards().stream()).flatMap(shard -> shard.pieces().stream());
     }
 
-    /** Returns all files except the manifest. Pieces are not files of a backup, since others share them. */
+    /** Returns all files except the manifest, also embedded ones. Pieces are not files of a backup, since others share them. */
     public Stream<BackupFile> files() {
         return tables.stream().flatMap(ManifestTable::files);
     }

@@ -26,7 +26,11 @@ import java.util.stream.Stream;
  */
 public class ManifestCodec {
 
-    public static final int MAX_BYTES = 16 * 1024 * 1024;
+    /** By how much embedded files may lengthen a manifest. Each reader of the manifest downloads them. */
+    public static final int MAX_EMBEDDED_BYTES = 2 * 1024 * 1024;
+
+    /** Embedded files come on top of 16 MiB for all else, so they never take the room of a shard. */
+    public static final int MAX_BYTES = 16 * 1024 * 1024 + MAX_EMBEDDED_BYTES;
 
     /** What a shard needs at least besides the name of its file: the names of the fields, and two hashes. */
     private static final int MIN_SHARD_BYTES = 136;
@@ -34,8 +38,11 @@ public class ManifestCodec {
     /** The version of a backup that every release can read. */
     private static final int FIRST_FORMAT = 1;
 
-    /** Adds {@code recipients} and {@code series}. Only a manifest that needs this version has it. */
-    private static final int FORMAT = 2;
+    /** Adds {@code recipients} and {@code series}. */
+    private static final int SECOND_FORMAT = 2;
+
+    /** Adds embedded files. */
+    private static final int FORMAT = 3;
 
     private static final String SIGNATURE = "signature";
 
@@ -56,8 +63,16 @@ public class ManifestCodec {
         return (long) shards * (MIN_SHARD_BYTES + names.shard(table, 0).value().length());
     }
 
+    /** Returns the lowest version that can express a manifest. */
+    private static int format(Manifest manifest) {
+        if (manifest.files().anyMatch(BackupFile::isEmbedded)) {
+            return FORMAT;
+        }
+        return manifest.recipients().encrypt() || manifest.series().isPresent() ? SECOND_FORMAT : FIRST_FORMAT;
+    }
+
     private static void write(JsonWriter json, Manifest manifest) {
-        int format = manifest.recipients().encrypt() || manifest.series().isPresent() ? FORMAT : FIRST_FORMAT;
+        int format = format(manifest);
         json.field("format_version", format)
                 .field("min_reader_version", format)
                 .field("backup_id", manifest.id().clientId())

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.format.manifest;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.outrigger.backup.internal.format.archive.tar.ArchiveSummary;
 import dev.outrigger.backup.internal.format.encryption.Recipients;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -64,6 +66,27 @@ public record ManifestShard(
 
     public ManifestShard withEmptyDirectories(long count) {
         return new ManifestShard(id, name, file, rawBytes, entries, node, pieces, replicas, count);
+    }
+
+    /** Returns a copy whose piece list is embedded. */
+    public ManifestShard embedding(byte[] list) {
+        return new ManifestShard(
+                id, name, file.embedding(list), rawBytes, entries, node, pieces, replicas, emptyDirectories);
+    }
+
+    /** Tells whether the backup of this entry has written one of its pieces. */
+    public boolean hasAddedPieces() {
+        return pieces.filter(known -> known.addedBytes() > 0).isPresent();
+    }
+
+    /**
+     * Returns a hash that the shard has in no other backup. That is the hash of its file, unless its list only repeats pieces of earlier backups.
+     * Then it is the hash of the file's name, which is never used twice.
+     */
+    public Sha256 identity() {
+        return pieces.isEmpty() || hasAddedPieces()
+                ? file.sha256()
+                : Sha256.of(file.name().value().getBytes(UTF_8));
     }
 
     /** Returns the shard as messages name it: {@code 7}, or {@code 7 (orders-3)}. */

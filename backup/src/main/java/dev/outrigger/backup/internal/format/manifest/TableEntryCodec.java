@@ -54,6 +54,9 @@ final class TableEntryCodec {
         if (!counted || !json.string("status").equals(table.status().label())) {
             throw new IllegalArgumentException("table " + name + " contradicts itself");
         }
+        if (series.isEmpty() && table.files().anyMatch(BackupFile::isEmbedded)) {
+            throw new IllegalArgumentException("table " + name + " of a full backup has an embedded file");
+        }
         return table;
     }
 

@@ -90,12 +90,15 @@ public final class AlreadyWrittenShards {
         Optional<WrittenShard> written =
                 Optional.ofNullable(shards.get(now.id())).filter(shard -> isEarlier(shard.description(), now));
         return written.isPresent()
-                        && repository
-                                .stat(written.get().stored().name())
-                                .equals(Optional.of(written.get().stored()))
+                        && hasItsFile(written.get(), repository)
                         && hasItsPieces(written.get().entry(), repository, series, control)
                 ? written
                 : Optional.empty();
+    }
+
+    private static boolean hasItsFile(WrittenShard shard, BackupRepository repository) throws IOException {
+        return shard.entry().file().isEmbedded()
+                || repository.stat(shard.stored().name()).equals(Optional.of(shard.stored()));
     }
 
     /** Checks the pieces now. The coordinator would notice a missing piece only just before the commit, and the whole backup would fail. */

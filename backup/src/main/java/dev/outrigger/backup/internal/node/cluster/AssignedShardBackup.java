@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.node.cluster.ShardBackupResult.WrittenShard;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.BackupStatistic;
+import dev.outrigger.backup.internal.operation.create.EmbeddingBudget;
 import dev.outrigger.backup.internal.operation.create.ShardBackup;
 import dev.outrigger.backup.internal.operation.create.ShardWithFiles;
 import dev.outrigger.backup.internal.operation.create.ShardWorkers;
@@ -34,12 +35,16 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /**
  * Writes the shards that the coordinator of a backup has requested from this member, from one snapshot. Uses the shards again that
  * it has written for an interrupted attempt. Never removes a file: the coordinator has locked all names. Used by one thread, once.
  */
 public final class AssignedShardBackup {
+
+    /** The result also has the description of the table. Beside a longer one, embedded lists could make it too large. */
+    private static final int MAX_DESCRIPTION_CHARS = 16 << 10;
 
     private final BackupContext context;
     private final ShardBackupRequest request;
@@ -130,9 +135,16 @@ public final class AssignedShardBackup {
                                 request.shards().contains(shard.description().id())));
         Set<Integer> notLed = new TreeSet<>(request.shards());
         led.forEach(shard -> notLed.remove(shard.description().id()));
-        archive(led, takenAt, listed);
+        archive(led, takenAt, listed, budget(snapshot.description()));
         return new ShardBackupResult(
                 snapshot.description(), written(), List.copyOf(notLed), true, statistics, explanations, List.of());
+    }
+
+    private EmbeddingBudget budget(TableDescription table) {
+        long chars = Stream.of(table.description(), table.schema(), table.readSchema(), table.indexes())
+                .mapToLong(String::length)
+                .sum();
+        return new EmbeddingBudget(chars <= MAX_DESCRIPTION_CHARS ? request.embeddedBytes() : 0);
     }
 
     /** Returns the shards that are at the location, also after a failure. */
@@ -140,10 +152,12 @@ public final class AssignedShardBackup {
         return List.copyOf(new TreeMap<>(written).values());
     }
 
-    private void archive(List<ShardSnapshot> led, Instant takenAt, LongConsumer listed) throws Exception {
+    private void archive(List<ShardSnapshot> led, Instant takenAt, LongConsumer listed, EmbeddingBudget budget)
+            throws Exception {
         List<ShardSnapshot> shards = new ArrayList<>();
         for (ShardSnapshot shard : led) {
-            Optional<WrittenShard> kept = earlier.find(shard.description(), repository, series, control);
+            Optional<WrittenShard> kept = earlier.find(shard.description(), repository, series, control)
+                    .filter(there -> budget.tryTake(there.entry().file()));
             kept.ifPresentOrElse(there -> written.put(there.entry().id(), there), () -> shards.add(shard));
         }
         List<ShardWithFiles> missing = ShardWithFiles.list(shards, context.parallelShards());
@@ -157,7 +171,7 @@ public final class AssignedShardBackup {
         control.remaining(missing.stream().mapToLong(ShardWithFiles::bytes).sum(), missing.size());
         try (ShardWorkers workers = new ShardWorkers(context, repository, control)) {
             ShardBackup backup = new ShardBackup(
-                    workers, request.table(), request.backup(), request.createdAt(), series, listener(takenAt));
+                    workers, request.table(), request.backup(), request.createdAt(), series, budget, listener(takenAt));
             backup.begin();
             backup.writeAll(missing, request.names(), false);
         }
@@ -182,7 +196,9 @@ public final class AssignedShardBackup {
 
             @Override
             public void written(ShardDescription shard, ManifestShard entry, StoredObject stored) throws Exception {
-                fence.requireUsable(stored.name());
+                if (!entry.file().isEmbedded()) {
+                    fence.requireUsable(stored.name());
+                }
                 written.put(shard.id(), new WrittenShard(entry, shard, stored, Optional.of(takenAt)));
             }
         };

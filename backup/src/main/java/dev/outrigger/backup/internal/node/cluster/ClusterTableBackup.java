@@ -14,6 +14,7 @@ import dev.outrigger.backup.internal.operation.create.BackupRequest;
 import dev.outrigger.backup.internal.operation.create.MemberEncryption;
 import dev.outrigger.backup.internal.operation.create.MemberFailedException;
 import dev.outrigger.backup.internal.operation.create.RunningTables;
+import dev.outrigger.backup.internal.operation.create.ShardBackup;
 import dev.outrigger.backup.internal.operation.create.SnapshotAttempts;
 import dev.outrigger.backup.internal.operation.create.TableBackup;
 import dev.outrigger.backup.internal.operation.create.TableWriter;
@@ -29,6 +30,7 @@ import dev.outrigger.internal.text.Sentences;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -58,6 +60,9 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
     /** About ten seconds, in which the engine can notice that a member has died or returned. */
     private static final int PAUSES_BETWEEN_CUTS = 20;
 
+    /** The result of a request has the embedded lists, and must fit into the record of a job. */
+    private static final int MAX_EMBEDDED_BYTES_PER_REQUEST = 48 << 10;
+
     private static final Log LOG = Log.of("outrigger.backup");
 
     private final MemberClient members;
@@ -68,6 +73,12 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
 
     /** For the first request of each shard. */
     private final SnapshotAttempt snapshot;
+
+    /** The shard whose request has the time of the backup, if this table needs it. */
+    private final int firstShard;
+
+    /** Each shard has an equal share of what the earlier tables have left, so the members need not know of each other. */
+    private final long embeddedBytesPerShard;
 
     /** The shards that members have written so far. */
     private final Map<Integer, WrittenShard> written = new TreeMap<>();
@@ -95,6 +106,8 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
         this.shards = shards;
         this.attempt = attempt;
         this.backup = new TableBackup(table, attempt);
+        this.firstShard = Collections.min(shards);
+        this.embeddedBytesPerShard = attempt.budget().left() / shards.size();
         this.snapshot = SnapshotAttempts.next(attempt.request().id());
         this.names = new BackupNames(attempt.request().id());
     }
@@ -286,7 +299,9 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
                 request.location().toString(),
                 request.token(),
                 attempt.id(),
-                request.requestedAt(),
+                attempt.series().isEmpty() || batch.contains(firstShard)
+                        ? attempt.timeOfNextTable()
+                        : ShardBackup.UNDATED,
                 table,
                 batch,
                 suffix,
@@ -294,7 +309,8 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
                 attempt.series(),
                 false,
                 again ? SnapshotAttempts.next(request.id()) : snapshot,
-                cutAt.isPresent());
+                cutAt.isPresent(),
+                Math.min(MAX_EMBEDDED_BYTES_PER_REQUEST, embeddedBytesPerShard * batch.size()));
     }
 
     /** Each backup of a series can add one piece group to a shard. */
@@ -306,17 +322,20 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
                 .orElse(0);
     }
 
-    /** Accepts shards only if the location has what the member has written. */
+    /** Accepts shards only if the location has what the member has written. The pieces of all lists are checked before the commit. */
     @Override
     public boolean accept(ShardBackupRequest request, ShardBackupResult result)
             throws IOException, MemberFailedException {
         result.warnings().forEach(attempt::warnOfMember);
         result.statistics().forEach(attempt.snapshots()::count);
         result.explanations().forEach(attempt.control()::log);
-        List<Optional<StoredObject>> found = backup.find(
-                result.shards().stream().map(shard -> shard.stored().name()).toList());
+        List<WrittenShard> stored = result.shards().stream()
+                .filter(shard -> !shard.entry().file().isEmbedded())
+                .toList();
+        List<Optional<StoredObject>> found =
+                backup.find(stored.stream().map(shard -> shard.stored().name()).toList());
         for (int i = 0; i < found.size(); i++) {
-            WrittenShard shard = result.shards().get(i);
+            WrittenShard shard = stored.get(i);
             if (!found.get(i).equals(Optional.of(shard.stored()))) {
                 attempt.control().log(table + ", shard " + shard.entry().describe() + " is not what was written");
                 return false;
@@ -327,9 +346,10 @@ public final class ClusterTableBackup implements ShardAssignments.Work {
                 throw new IllegalStateException("shard " + shard.entry().describe() + " was written twice");
             }
             description = result.table();
-            attempt.writtenObjects().add(shard.stored());
+            attempt.budget().take(shard.entry().file());
             attempt.control().shardDone();
         }
+        stored.forEach(shard -> attempt.writtenObjects().add(shard.stored()));
         return true;
     }
 

@@ -91,7 +91,8 @@ final class ClusterTestRestore implements ShardAssignments.Work {
                 series,
                 true,
                 SnapshotAttempts.next(source.backup()),
-                false);
+                false,
+                0);
     }
 
     @Override

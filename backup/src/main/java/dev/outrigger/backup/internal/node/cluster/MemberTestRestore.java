@@ -12,7 +12,6 @@ import dev.outrigger.backup.internal.operation.restore.BackupTable;
 import dev.outrigger.backup.internal.operation.restore.TableTestRestore;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.Prefetch;
-import dev.outrigger.backup.internal.store.StoredObject;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardPlacement;
@@ -93,8 +92,7 @@ final class MemberTestRestore {
     }
 
     private static WrittenShard result(ManifestShard shard) {
-        StoredObject archive =
-                new StoredObject(shard.file().name(), shard.file().bytes(), "");
-        return new WrittenShard(shard, ShardDescription.of(shard.id()), archive, Optional.empty());
+        return new WrittenShard(
+                shard, ShardDescription.of(shard.id()), shard.file().asStored(), Optional.empty());
     }
 }

@@ -26,13 +26,14 @@ import java.util.regex.Pattern;
  * @param location of the backup, in canonical form
  * @param token of the backup's writer, as in the lock
  * @param attemptId of the writer, as in the lock; requests of earlier attempts are invalid
- * @param createdAt when the backup was requested
+ * @param createdAt the time for the tar of each shard, or only of the first one if the backup is incremental
  * @param suffix of the names of the archives, as in the lock
  * @param recipients to which the archives are encrypted, as in the lock
  * @param series of an incremental backup, as in the lock; empty for a full backup
  * @param testRestore whether to test the restore of these shards instead; there is no lock then, and the token is the id of the test restore
  * @param snapshot what the source is told
  * @param isOneCut whether the coordinator has taken a cut for that attempt
+ * @param embeddedBytes the share of the manifest that embedded piece lists of these shards may take
  */
 public record ShardBackupRequest(
         String id,
@@ -48,7 +49,8 @@ public record ShardBackupRequest(
         Optional<SeriesId> series,
         boolean testRestore,
         SnapshotAttempt snapshot,
-        boolean isOneCut) {
+        boolean isOneCut,
+        long embeddedBytes) {
 
     /** The limit of shards in one request. Their results must fit into the record of a job. */
     public static final int MAX_SHARDS = 128;
@@ -106,7 +108,8 @@ public record ShardBackupRequest(
                 .field("suffix", suffix)
                 .field("rehearsal", testRestore)
                 .field("snapshot", snapshot.name())
-                .field("one_cut", isOneCut);
+                .field("one_cut", isOneCut)
+                .field("embedded_bytes", embeddedBytes);
         recipients.write(json);
         series.ifPresent(known -> known.write(json));
     }
@@ -148,7 +151,8 @@ public record ShardBackupRequest(
                 SeriesId.read(json),
                 json.optionalBoolean("rehearsal").orElse(false),
                 snapshot,
-                json.optionalBoolean("one_cut").orElse(false));
+                json.optionalBoolean("one_cut").orElse(false),
+                json.optionalLong("embedded_bytes").orElse(0));
     }
 
     private static Instant instant(String text) {

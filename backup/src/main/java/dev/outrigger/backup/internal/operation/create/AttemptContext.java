@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.repository.series.SeriesBases;
 import dev.outrigger.backup.internal.repository.series.SeriesBasesCache;
 import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -44,6 +45,23 @@ public record AttemptContext(
         Optional<SeriesBasesCache.Key> key = series().map(series ->
                 new SeriesBasesCache.Key(repository.location(), new SeriesMarkName.Member(series, request.id()), id()));
         return key.isEmpty() ? Optional.empty() : Optional.of(baseCache.get(key.get(), repository, context, control));
+    }
+
+    public EmbeddingBudget budget() {
+        return snapshots.budget();
+    }
+
+    /**
+     * Tells whether no complete table of an incremental backup has a piece of its own yet. The name of such a piece shows a sweep that the backup
+     * belongs to the series, even if its membership file is lost.
+     */
+    boolean needsOwnPiece() {
+        return series().isPresent() && !snapshots.hasOwnPiece();
+    }
+
+    /** Returns the time for the first shard of the next table. The time of the backup makes its first piece differ from all earlier ones. */
+    public Instant timeOfNextTable() {
+        return series().isEmpty() || needsOwnPiece() ? request.requestedAt() : ShardBackup.UNDATED;
     }
 
     public WrittenObjects writtenObjects() {

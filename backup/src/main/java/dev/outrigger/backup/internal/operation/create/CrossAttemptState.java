@@ -57,6 +57,11 @@ public final class CrossAttemptState implements AutoCloseable {
 
     private final Set<SeriesId> joined = new LinkedHashSet<>();
 
+    /** The complete tables for which this backup has written a piece. */
+    private final Set<TableName> withOwnPiece = new HashSet<>();
+
+    private EmbeddingBudget budget = new EmbeddingBudget(0);
+
     /** The series in which all shards so far were written. */
     private Optional<SeriesId> series = Optional.empty();
 
@@ -117,6 +122,14 @@ public final class CrossAttemptState implements AutoCloseable {
         return reservedNames;
     }
 
+    EmbeddingBudget budget() {
+        return budget;
+    }
+
+    boolean hasOwnPiece() {
+        return !withOwnPiece.isEmpty();
+    }
+
     Optional<SeriesId> series() {
         return series;
     }
@@ -127,12 +140,14 @@ public final class CrossAttemptState implements AutoCloseable {
     }
 
     /** Sets the series. If it changes, all tables are written again from new snapshots, so that they can still be from the same moment. */
-    void useSeries(Optional<SeriesId> other) {
+    void useSeries(Optional<SeriesId> other, int embeddedBytes) {
         if (!other.equals(series)) {
             series = other;
             other.ifPresent(joined::add);
             close();
+            budget = new EmbeddingBudget(other.isPresent() ? embeddedBytes : 0);
             completed.clear();
+            withOwnPiece.clear();
             together.clear();
             failed.clear();
         }
@@ -246,6 +261,7 @@ public final class CrossAttemptState implements AutoCloseable {
             closeSnapshot(table);
             failed.remove(table);
             completed.remove(table);
+            withOwnPiece.remove(table);
             retaken.add(table);
         }
         if (tables.size() > 1) {
@@ -301,6 +317,9 @@ public final class CrossAttemptState implements AutoCloseable {
     /** Closes the snapshot of a table that is complete or has failed. */
     void close(ManifestTable table) {
         completed.put(table.name(), table);
+        if (table.shards().stream().anyMatch(ManifestShard::hasAddedPieces)) {
+            withOwnPiece.add(table.name());
+        }
         closeSnapshot(table.name());
     }
 

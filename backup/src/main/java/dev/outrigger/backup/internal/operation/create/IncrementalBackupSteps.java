@@ -50,7 +50,7 @@ final class IncrementalBackupSteps {
     /** Chooses the series, and writes the backup's membership file. No earlier backup may be read for reuse before this returns. */
     void join() throws IOException {
         Optional<SeriesId> series = choose();
-        attempt.snapshots().useSeries(series);
+        attempt.snapshots().useSeries(series, attempt.context().pieces().embeddedBytes());
         attempt.lock().useSeries(series);
         if (series.isPresent()) {
             repository

@@ -30,6 +30,9 @@ final class LocalSnapshotWriter implements ShardBackup.Listener {
     /** Whether the lock was written before the shards were known, so that only the metadata lists them. */
     private volatile boolean isMetadataFirst;
 
+    /** Set when all shards have ended. Until then, one of them may need the metadata at the location as the record of its file. */
+    private volatile boolean mayEmbedMetadata;
+
     LocalSnapshotWriter(AttemptContext attempt, ShardWorkers workers, OpenTable open) throws IOException {
         TableWithFiles files = open.files();
         BackupRequest request = attempt.request();
@@ -43,9 +46,9 @@ final class LocalSnapshotWriter implements ShardBackup.Listener {
         this.open = open;
         this.missing = open.missing();
         this.backup = new TableBackup(files.name(), attempt);
-        this.metadata = new Subtask<>(() -> backup.writeMetadata(document));
-        this.shards =
-                new ShardBackup(workers, files.name(), request.id(), request.requestedAt(), attempt.bases(), this);
+        this.metadata = new Subtask<>(() -> backup.storeMetadata(document, mayEmbedMetadata));
+        this.shards = new ShardBackup(
+                workers, files.name(), request.id(), attempt.timeOfNextTable(), attempt.bases(), attempt.budget(), this);
     }
 
     ShardBackup shards() {
@@ -57,18 +60,21 @@ final class LocalSnapshotWriter implements ShardBackup.Listener {
         LockedTable entry = backup.lockNamesOrMetadata(
                 missing.stream().map(ShardWithFiles::id).toList());
         isMetadataFirst = entry.shards().isEmpty();
-        if (workers.overlaps()) {
+        boolean isFull = attempt.series().isEmpty();
+        boolean isBesideShards = isFull && workers.overlaps();
+        if (isBesideShards) {
             metadata.start(workers.pieces.requests());
-        } else {
+        } else if (isFull) {
             beforeCreate();
         }
         try {
             shards.writeAll(missing, entry.names(attempt.request().id()), workers.overlaps());
         } finally {
-            if (workers.overlaps()) {
+            if (isBesideShards) {
                 metadata.await();
             }
         }
+        mayEmbedMetadata = !open.written().isEmpty(); // A manifest without shards names no series.
         return new ManifestTable(
                 open.files().name(),
                 Optional.empty(),

@@ -55,7 +55,7 @@ record NewestBackupSearch(BackupRepository repository, WriterName writer) implem
             for (ManifestShard entry : table.shards()) {
                 Shard shard = new Shard(table.name(), entry.id());
                 if (wanted.contains(shard)) {
-                    found.putIfAbsent(shard, entry.file().sha256());
+                    found.putIfAbsent(shard, entry.identity());
                 }
             }
         }

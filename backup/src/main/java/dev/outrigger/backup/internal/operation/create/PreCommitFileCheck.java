@@ -5,14 +5,19 @@ import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
 import dev.outrigger.backup.internal.format.names.SeriesId;
+import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.operation.verify.VerificationRecorder;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ParallelRequest;
+import dev.outrigger.backup.internal.repository.pieces.Piece;
+import dev.outrigger.backup.internal.repository.pieces.PieceListReader;
 import dev.outrigger.backup.internal.repository.pieces.PieceListing;
+import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import dev.outrigger.backup.internal.repository.pieces.PreCommitPieceCheck;
 import dev.outrigger.backup.internal.repository.series.Series;
 import dev.outrigger.backup.internal.store.ArchivedObjectsException;
 import dev.outrigger.backup.internal.store.ObjectName;
+import dev.outrigger.backup.internal.store.ObjectStatus;
 import dev.outrigger.backup.internal.store.ObjectStore.Protection;
 import dev.outrigger.backup.internal.store.StoredObject;
 import java.io.IOException;
@@ -24,8 +29,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Checks all files of a backup before its commit, with one request for each file and one listing of the pieces. Used by one thread. */
+/** Checks all files of a backup before its commit, with one request for each file that is not embedded, and one listing of the pieces. Used by one thread. */
 final class PreCommitFileCheck {
+
+    private static final String ARCHIVED = "The storage class of the backups cannot be read at once, so each"
+            + " incremental backup stores all data again. Set s3-storage-class to a class that needs no restore before"
+            + " reading, such as STANDARD_IA.";
 
     private final AttemptContext attempt;
     private final BackupRepository repository;
@@ -66,31 +75,68 @@ final class PreCommitFileCheck {
         List<StoredObject> lists = new ArrayList<>();
         List<StoredObject> others = new ArrayList<>();
         attempt.writtenObjects().all().forEach(file -> (names.contains(file.name()) ? lists : others).add(file));
+        PieceStore pieces = repository.pieces();
+        List<ManifestShard> embedded = shards.stream()
+                .filter(shard -> shard.file().isEmbedded() && shard.hasAddedPieces())
+                .toList();
         boolean areListsRead = true;
         try (PieceListing listing = new PieceListing(attempt.context().pieces().spoolDirectory())) {
             ParallelRequest<Boolean> hasEnded = new ParallelRequest<>(() -> repository.hasEnded(series));
             ParallelRequest<List<Optional<Protection>>> found = new ParallelRequest<>(() -> lookUp(others));
+            ParallelRequest<Optional<Protection>> member = new ParallelRequest<>(() -> pieces.find(
+                    new SeriesMarkName.Member(series, attempt.request().id())));
+            ParallelRequest<Boolean> isArchived = new ParallelRequest<>(() -> isArchived(pieces, embedded));
             repository
                     .requests()
-                    .all(hasEnded, found, () -> repository.pieces().listAll(series, listing, attempt.control()));
+                    .all(
+                            hasEnded,
+                            found,
+                            member,
+                            isArchived,
+                            () -> pieces.listAll(series, listing, attempt.control()));
             if (hasEnded.get()) {
                 return false;
             }
+            if (isArchived.get()) {
+                attempt.warn(ARCHIVED);
+            }
+            dates.add(member.get().flatMap(Protection::lockedUntil));
             requireUnchanged(others, found.get());
             if (!haveTheirPieces(series, shards, listing)) {
                 return false;
             }
         } catch (ArchivedObjectsException e) {
             areListsRead = false;
-            attempt.warn("The storage class of the backups cannot be read at once, so each incremental backup"
-                    + " stores all data again. Set s3-storage-class to a class that needs no restore before"
-                    + " reading, such as STANDARD_IA.");
+            attempt.warn(ARCHIVED);
         }
         // A piece list whose hash matched needs no second request, except to learn how long it is locked.
         if (!areListsRead || areAllLocked()) {
             requireUnchanged(lists, lookUp(lists));
         }
+        if (areAllLocked()) {
+            dates.addAll(repository
+                    .requests()
+                    .map(
+                            embedded,
+                            (ManifestShard shard) ->
+                                    pieces.protection(lastOwnPiece(shard)).flatMap(Protection::lockedUntil)));
+        }
         return true;
+    }
+
+    /** Returns the piece that stands in for an embedded list when the store is asked how it keeps the files of a shard. */
+    private Piece lastOwnPiece(ManifestShard shard) throws IOException {
+        return PieceListReader.piecesOf(shard, shard.file().embedded().orElseThrow()).stream()
+                .filter(piece -> piece.name().writer().equals(attempt.request().id()))
+                .toList()
+                .getLast();
+    }
+
+    private boolean isArchived(PieceStore pieces, List<ManifestShard> embedded) throws IOException {
+        return !embedded.isEmpty()
+                && pieces.status(lastOwnPiece(embedded.getFirst()))
+                        .filter(ObjectStatus::archived)
+                        .isPresent();
     }
 
     private boolean haveTheirPieces(SeriesId series, List<ManifestShard> shards, PieceListing listing)

@@ -76,7 +76,14 @@ final class ResumedTableVerifier {
                     table.name());
             return false;
         }
-        found.forEach(file -> attempt.writtenObjects().add(file.orElseThrow()));
+        List<BackupFile> files = table.files().toList();
+        for (int i = 0; i < files.size(); i++) {
+            if (files.get(i).isEmbedded()) {
+                attempt.budget().take(files.get(i));
+            } else {
+                attempt.writtenObjects().add(found.get(i).orElseThrow());
+            }
+        }
         return true;
     }
 

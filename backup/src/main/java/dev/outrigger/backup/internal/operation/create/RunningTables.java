@@ -27,6 +27,9 @@ public final class RunningTables implements AutoCloseable {
     /** No further table begins while the running ones have this size. Its snapshot would only age, and its file list would use memory. */
     static final long MAX_BYTES = 64 << 20;
 
+    /** A table below this size ends after a few requests. */
+    private static final long SMALL_BYTES = 1 << 20;
+
     private final AttemptContext attempt;
     private final int maxShards;
     private final DaemonThreadPool threads;
@@ -158,6 +161,10 @@ public final class RunningTables implements AutoCloseable {
         long bytes = running.stream().mapToLong(table -> table.bytes).sum();
         if (bytes >= MAX_BYTES
                 || running.stream().mapToInt(table -> table.shards).sum() >= maxShards) {
+            return false;
+        }
+        // Each table that begins before the backup has a piece of its own must write one.
+        if (attempt.needsOwnPiece() && running.stream().anyMatch(table -> table.bytes < SMALL_BYTES)) {
             return false;
         }
         Optional<OpenTable> open = snapshots.find(next);

@@ -27,6 +27,7 @@ import dev.outrigger.backup.internal.store.StoredObject;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.ShardFile;
 import dev.outrigger.backup.spi.TableName;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,6 +56,9 @@ public final class ShardBackup {
     /** The weight of the previous backup's piece list, chosen so that a list too long to stay in memory counts as much as a large shard. */
     private static final int COPIES_OF_BASE = 32;
 
+    /** The time in the tar of an incremental shard that may repeat all pieces of its base. */
+    public static final Instant UNDATED = Instant.EPOCH;
+
     private final ShardWorkers workers;
     private final BackupContext context;
     private final BackupRepository repository;
@@ -63,6 +67,7 @@ public final class ShardBackup {
     private final BackupId backup;
     private final Instant createdAt;
     private final Optional<SeriesBases> bases;
+    private final EmbeddingBudget budget;
     private final Listener listener;
     private final TableFileSkipping skipping;
 
@@ -81,13 +86,13 @@ public final class ShardBackup {
         /** Called before an archive is created. Blocks until that is allowed. */
         default void beforeCreate() throws Exception {}
 
-        /** Called when an archive is complete. Throws if it must not be committed. */
+        /** Called when a shard has something new to store. Throws if it must not be committed. */
         default void beforeCommit(ObjectName name) throws Exception {}
 
         /** Called when an archive is at the location, before it is checked. */
         default void stored(StoredObject stored) {}
 
-        /** Called when an archive is at the location. */
+        /** Called when an archive is at the location, or a piece list is embedded. Such a list has no version. */
         void written(ShardDescription shard, ManifestShard entry, StoredObject stored) throws Exception;
     }
 
@@ -103,13 +108,17 @@ public final class ShardBackup {
             Optional<ManifestShard> base,
             ObjectName name) {}
 
-    /** @param bases present if the backup is incremental */
+    /**
+     * @param createdAt the time in the tar of each shard, or only of the first one if the backup is incremental
+     * @param bases present if the backup is incremental
+     */
     public ShardBackup(
             ShardWorkers workers,
             TableName table,
             BackupId backup,
             Instant createdAt,
             Optional<SeriesBases> bases,
+            EmbeddingBudget budget,
             Listener listener) {
         this.workers = workers;
         this.context = workers.context;
@@ -119,6 +128,7 @@ public final class ShardBackup {
         this.backup = backup;
         this.createdAt = createdAt;
         this.bases = bases;
+        this.budget = budget;
         this.listener = listener;
         this.skipping = new TableFileSkipping(workers, listener::explained, table, backup, bases.isPresent());
     }
@@ -144,7 +154,7 @@ public final class ShardBackup {
         List<Callable<Boolean>> work = new ArrayList<>();
         int threads = 0;
         for (ShardWithFiles shard : shards) {
-            Target target = target(shard, names);
+            Target target = target(shard, names, work.isEmpty() || bases.isEmpty() ? createdAt : UNDATED);
             threads = Math.max(threads, workers.limits.shards(heldBytes(target)));
             work.add(() -> {
                 write(target, isOnly);
@@ -159,11 +169,11 @@ public final class ShardBackup {
         failure.compareAndSet(null, reason);
     }
 
-    private Target target(ShardWithFiles shard, BackupNames names) throws IOException {
+    private Target target(ShardWithFiles shard, BackupNames names, Instant time) throws IOException {
         ArchiveHeader header = new ArchiveHeader(
                 context.product().name(),
                 context.product().version(),
-                createdAt,
+                time,
                 context.nodeId(),
                 table,
                 shard.description(),
@@ -225,8 +235,9 @@ public final class ShardBackup {
         try (ObjectSink sink = repository.createArchive(target.name(), target.maxBytes())) {
             ArchiveSummary summary = workers.compress(() -> writer.write(sink, target.header(), target.files(), files));
             reading.release();
-            files.finish(summary.sha256());
-            commit(sink, target, summary, Optional.empty());
+            ManifestShard entry = entry(target, summary, Optional.empty());
+            files.finish(entry.identity());
+            commit(sink, target, entry);
         }
     }
 
@@ -255,21 +266,43 @@ public final class ShardBackup {
             };
             ArchiveSummary summary =
                     run.write(target.base(), series.readable(), ShardArchiveWriter.tarBytes(target.files()), tar);
-            files.finish(summary.sha256());
+            ManifestShard entry = entry(target, summary, Optional.of(run.pieces()));
+            files.finish(entry.identity());
             Optional<Damage> damage = run.damageOfBase();
             if (damage.isPresent()) {
                 workers.recordDamage(series.series(), damage.get());
             }
-            writeList(run, target, summary);
+            if (!tryEmbedList(run, target, entry)) {
+                writeList(run, target, entry);
+            }
         }
     }
 
-    private void writeList(PieceWriter run, Target target, ArchiveSummary summary) throws Exception {
+    private boolean tryEmbedList(PieceWriter run, Target target, ManifestShard entry) throws Exception {
+        if (entry.file().bytes() > EmbeddingBudget.MAX_FILE_BYTES) {
+            return false;
+        }
+        ByteArrayOutputStream list = new ByteArrayOutputStream();
+        run.writeList(list);
+        ManifestShard embedded = entry.embedding(list.toByteArray());
+        if (!budget.tryTake(embedded.file())) {
+            return false;
+        }
+        if (entry.hasAddedPieces()) {
+            listener.beforeCommit(target.name());
+        }
+        control.shardDone();
+        listener.written(target.header().shard(), embedded, embedded.file().asStored());
+        return true;
+    }
+
+    private void writeList(PieceWriter run, Target target, ManifestShard entry) throws Exception {
         boolean isListed = false;
         try {
             listener.beforeCreate();
-            try (ObjectSink sink = repository.pieces().createList(target.name(), summary.bytes(), run::writeList)) {
-                commit(sink, target, summary, Optional.of(run.pieces()));
+            try (ObjectSink sink =
+                    repository.pieces().createList(target.name(), entry.file().bytes(), run::writeList)) {
+                commit(sink, target, entry);
                 isListed = true;
             }
         } catch (StoreFullException e) {
@@ -287,17 +320,20 @@ public final class ShardBackup {
                 context.pieces().maxPieceBytes(),
                 control,
                 run,
-                target.base().map(shard -> shard.file().sha256()));
+                target.base().map(ManifestShard::identity));
     }
 
-    private void commit(ObjectSink sink, Target target, ArchiveSummary summary, Optional<ShardPieces> pieces)
-            throws Exception {
+    private void commit(ObjectSink sink, Target target, ManifestShard entry) throws Exception {
         listener.beforeCommit(target.name());
         StoredObject stored = sink.commit();
         listener.stored(stored);
-        stored.requireBytes(summary.bytes());
+        stored.requireBytes(entry.file().bytes());
         control.shardDone();
-        ManifestShard entry = ManifestShard.of(
+        listener.written(target.header().shard(), entry, stored);
+    }
+
+    private ManifestShard entry(Target target, ArchiveSummary summary, Optional<ShardPieces> pieces) {
+        return ManifestShard.of(
                         target.header().shard(),
                         target.name(),
                         summary,
@@ -305,7 +341,6 @@ public final class ShardBackup {
                         context.nodeId(),
                         pieces)
                 .withEmptyDirectories(target.header().emptyDirectories().count());
-        listener.written(target.header().shard(), entry, stored);
     }
 
     /** Ends a shard that was still waiting when its table failed. */

@@ -45,7 +45,7 @@ final class ShardFileSkipping implements KnownFileSkipping {
 
     /**
      * @param run writes the pieces; empty for a full backup, which only compares files
-     * @param base the hash of the previous backup's piece list, from which the lines of skipped files are copied
+     * @param base the identity of the shard in the previous backup, from whose list the lines of skipped files are copied
      */
     ShardFileSkipping(
             TableFileSkipping table,
@@ -174,10 +174,10 @@ final class ShardFileSkipping implements KnownFileSkipping {
     /**
      * Records the differences. Called after the tar has ended, and before the shard is committed.
      *
-     * @param hash of the file that the manifest will name
+     * @param identity of the entry that the manifest will have
      */
-    void finish(String hash) throws IOException, InterruptedException {
-        update(false).ifPresent(known -> known.finish(new Sha256(hash), run.isPresent()));
+    void finish(Sha256 identity) throws IOException, InterruptedException {
+        update(false).ifPresent(known -> known.finish(identity, run.isPresent()));
         table.recordDifferences();
         // If there is no earlier backup and no large immutable file, a full read is expected and is not logged.
         if (whyRead != null

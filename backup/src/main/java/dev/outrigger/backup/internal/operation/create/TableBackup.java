@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.BackupLockRecord.LockedTable;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
+import dev.outrigger.backup.internal.format.manifest.Sha256;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.repository.DataFiles;
 import dev.outrigger.backup.internal.store.ObjectName;
@@ -47,10 +48,19 @@ public final class TableBackup {
         return entry;
     }
 
-    BackupFile writeMetadata(byte[] metadata) throws IOException {
-        DataFiles.Written written = attempt.repository().files().writeMetadata(names.metadata(table), metadata);
-        attempt.writtenObjects().add(written.stored());
-        return written.file();
+    /** Embeds the metadata if the manifest has room for it, and otherwise writes it to the location. */
+    BackupFile storeMetadata(byte[] document, boolean mayEmbed) throws IOException {
+        DataFiles files = attempt.repository().files();
+        byte[] content = files.recipients().encrypted(document);
+        BackupFile file = new BackupFile(names.metadata(table), content.length, Sha256.of(content), files.recipients());
+        if (mayEmbed && content.length <= EmbeddingBudget.MAX_FILE_BYTES) {
+            BackupFile embedded = file.embedding(content);
+            if (attempt.budget().tryTake(embedded)) {
+                return embedded;
+            }
+        }
+        attempt.writtenObjects().add(files.writeMetadata(file.name(), content));
+        return file;
     }
 
     /** Returns what is at the location under some names, in the same order; empty where nothing is. */
@@ -65,6 +75,7 @@ public final class TableBackup {
      */
     public ManifestTable finish(byte[] metadata, List<ManifestShard> archives, Optional<Instant> snapshotAt)
             throws IOException {
-        return new ManifestTable(table, Optional.empty(), Optional.of(writeMetadata(metadata)), archives, snapshotAt);
+        return new ManifestTable(
+                table, Optional.empty(), Optional.of(storeMetadata(metadata, true)), archives, snapshotAt);
     }
 }

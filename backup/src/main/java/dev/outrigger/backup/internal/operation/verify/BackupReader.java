@@ -224,7 +224,7 @@ public final class BackupReader {
             throws IOException, InterruptedException {
         Optional<Damage> damage = hashes.findDamage(part, known);
         if (damage.isPresent()) {
-            damage = Optional.of(orMissing(part.file().name(), damage.get()));
+            damage = Optional.of(orMissing(part.file(), damage.get()));
         }
         part.shard().ifPresent(shard -> control.shardDone());
         return damage;
@@ -235,7 +235,7 @@ public final class BackupReader {
             receiver.metadata(files.metadata(part.table()));
             return Optional.empty();
         } catch (BadManifestException e) {
-            return Optional.of(orMissing(part.file().name(), e.damage()));
+            return Optional.of(orMissing(part.file(), e.damage()));
         }
     }
 
@@ -246,12 +246,13 @@ public final class BackupReader {
             return Optional.empty();
         } catch (CorruptArchiveException e) {
             control.shardDone();
-            return Optional.of(orMissing(part.file().name(), e.damage()));
+            return Optional.of(orMissing(part.file(), e.damage()));
         }
     }
 
     /** Returns the damage that a reader has found, unless the file is gone. A file that is removed during a read can look corrupt. */
-    Damage orMissing(ObjectName file, Damage found) throws IOException {
-        return found.kind() != Damage.Kind.UNREAD && repository.stat(file).isEmpty() ? Damage.missing(file) : found;
+    Damage orMissing(BackupFile file, Damage found) throws IOException {
+        boolean mayBeGone = found.kind() != Damage.Kind.UNREAD && !file.isEmbedded();
+        return mayBeGone && repository.stat(file.name()).isEmpty() ? Damage.missing(file.name()) : found;
     }
 }

@@ -5,6 +5,7 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.archive.TransferControl;
+import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
@@ -183,7 +184,10 @@ public final class BackupVerifier {
             return List.of();
         }
         String token = backup.get().token();
-        List<DamagedFile> found = new ArrayList<>(List.of(new DamagedFile(file, verification.orMissing(file, damage))));
+        Optional<BackupFile> listed =
+                backup.get().files().filter(each -> each.name().equals(file)).findFirst();
+        Damage confirmed = listed.isPresent() ? verification.orMissing(listed.get(), damage) : damage;
+        List<DamagedFile> found = new ArrayList<>(List.of(new DamagedFile(file, confirmed)));
         VerificationRecorder writer = new VerificationRecorder(context, repository, control);
         List<VerificationResult> results = new ArrayList<>();
         for (VerificationResult affected :

@@ -46,7 +46,7 @@ final class HashCheck {
         if (part.shard().flatMap(ManifestShard::pieces).isEmpty()) {
             return repository.files().matchesHash(part.file(), transfer)
                     ? Optional.empty()
-                    : Optional.of(Damage.differs(part.file().name()));
+                    : Optional.of(part.file().differs());
         }
         Optional<VerifiedPieces.Reading> reading = known.map(VerifiedPieces::begin);
         Predicate<Piece> wanted = piece -> {

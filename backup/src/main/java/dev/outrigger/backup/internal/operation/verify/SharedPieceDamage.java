@@ -77,8 +77,7 @@ final class SharedPieceDamage {
     }
 
     /**
-     * Reads the rest of each damaged shard. A reader stops at the first damaged piece, and other backups may share only later ones: the very
-     * first piece contains the time of its backup, so no other backup has it.
+     * Reads the rest of each damaged shard. A reader stops at the first damaged piece, and other backups may share only later ones.
      */
     void addHidden(Manifest damaged, List<DamagedFile> findings, TransferControl reading) throws IOException {
         PieceStore.Check collect = piece -> {

@@ -25,7 +25,7 @@ final class PieceCutter implements TarSink {
     private static final int MEAN = 2;
 
     /** A tar that is shorter than the maximum length of a piece divided by this number is not worth three objects. */
-    private static final int TINY = 64;
+    private static final int TINY = 8;
 
     private final Receiver receiver;
     private final int maxBytes;

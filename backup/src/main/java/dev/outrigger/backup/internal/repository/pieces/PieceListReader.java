@@ -64,7 +64,7 @@ public final class PieceListReader implements Closeable {
     /** @throws CorruptArchiveException if the list is missing, or differs from the manifest's hash */
     static PieceListReader open(ObjectStore store, ManifestShard shard) throws IOException {
         BackupFile file = shard.file();
-        StoredFileReader stored = StoredFileReader.of(store, file.name());
+        StoredFileReader stored = StoredFileReader.of(store, file);
         if (file.bytes() <= MAX_BYTES_IN_MEMORY) {
             try (InputStream in = stored.open(file.bytes()).orElseThrow(() -> missing(file))) {
                 byte[] text = in.readNBytes((int) file.bytes() + 1);
@@ -89,8 +89,7 @@ public final class PieceListReader implements Closeable {
 
     /** Leaves all checks to {@link #next}, whose last call compares the hash. Such a list does not know its {@link #size}. */
     static PieceListReader openUnchecked(ObjectStore store, ManifestShard shard) {
-        return new PieceListReader(
-                shard, 0, sourceOf(StoredFileReader.of(store, shard.file().name()), shard.file()));
+        return new PieceListReader(shard, 0, sourceOf(StoredFileReader.of(store, shard.file()), shard.file()));
     }
 
     private static IoCall<InputStream> sourceOf(StoredFileReader stored, BackupFile file) {
@@ -139,7 +138,7 @@ public final class PieceListReader implements Closeable {
 
     private static void require(boolean matches, BackupFile file) throws CorruptArchiveException {
         if (!matches) {
-            throw new CorruptArchiveException(Damage.differs(file.name()));
+            throw new CorruptArchiveException(file.differs());
         }
     }
 

@@ -151,7 +151,12 @@ public final class PieceStore {
         return new UnchangedPieceLookup(store, readable);
     }
 
-    Optional<ObjectStatus> status(Piece piece) throws IOException {
+    /** Tells how the store protects a piece, if it exists. */
+    public Optional<ObjectStore.Protection> protection(Piece piece) throws IOException {
+        return store.protection(piece.name().file());
+    }
+
+    public Optional<ObjectStatus> status(Piece piece) throws IOException {
         return StoredFileReader.of(store, piece).status();
     }
 

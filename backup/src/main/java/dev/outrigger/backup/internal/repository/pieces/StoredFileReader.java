@@ -3,11 +3,13 @@ package dev.outrigger.backup.internal.repository.pieces;
 import dev.outrigger.backup.internal.disk.BlockInputStream;
 import dev.outrigger.backup.internal.disk.IoCall;
 import dev.outrigger.backup.internal.format.Damage;
+import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.internal.store.ObjectStatus;
 import dev.outrigger.backup.internal.store.ObjectStore;
 import dev.outrigger.backup.internal.store.StoreException;
+import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,18 +27,27 @@ public final class StoredFileReader {
     private final ObjectName name;
     private final Optional<PieceName> piece;
 
-    private StoredFileReader(ObjectStore store, ObjectName name, Optional<PieceName> piece) {
+    /** The stored bytes of a file that is embedded in its manifest. */
+    private final Optional<byte[]> embedded;
+
+    private StoredFileReader(ObjectStore store, ObjectName name, Optional<PieceName> piece, Optional<byte[]> embedded) {
+        this.embedded = embedded;
         this.store = store;
         this.name = name;
         this.piece = piece;
     }
 
     public static StoredFileReader of(ObjectStore location, ObjectName name) {
-        return new StoredFileReader(location, name, Optional.empty());
+        return new StoredFileReader(location, name, Optional.empty(), Optional.empty());
+    }
+
+    /** Returns a reader that sends no request if the file is embedded. */
+    public static StoredFileReader of(ObjectStore location, BackupFile file) {
+        return new StoredFileReader(location, file.name(), Optional.empty(), file.embedded());
     }
 
     static StoredFileReader of(ObjectStore pieces, Piece piece) {
-        return new StoredFileReader(pieces, piece.name().file(), Optional.of(piece.name()));
+        return new StoredFileReader(pieces, piece.name().file(), Optional.of(piece.name()), Optional.empty());
     }
 
     /** See {@link ObjectStore#status}. */
@@ -51,7 +62,7 @@ public final class StoredFileReader {
     /** Reads the first bytes of the file, if it exists. */
     public Optional<byte[]> read(int maxBytes) throws IOException {
         try {
-            return store.read(name, maxBytes);
+            return embedded.isPresent() ? embedded : store.read(name, maxBytes);
         } catch (StoreException e) {
             throw named(e, () -> read(maxBytes));
         }
@@ -68,6 +79,9 @@ public final class StoredFileReader {
     }
 
     private Optional<InputStream> open(IoCall<Optional<InputStream>> request) throws IOException {
+        if (embedded.isPresent()) {
+            return embedded.map(ByteArrayInputStream::new);
+        }
         try {
             return request.run().map(Content::new);
         } catch (StoreException | EOFException e) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 /** What a sweep has learned about a series from its manifests and tombstones. Used by one thread. */
 final class SeriesSweepSummary {
 
-    /** A shorter piece list counts as this many bytes, to account for the cost of its request. */
+    /** A shorter piece list that is not embedded counts as this many bytes, to account for the cost of its request. */
     private static final long MIN_LIST_BYTES = 64 << 10;
 
     private final SeriesId series;
@@ -30,7 +30,9 @@ final class SeriesSweepSummary {
     void addBackup(Manifest backup) {
         tokens.put(backup.id(), backup.token());
         listBytes += backup.shards()
-                .mapToLong(shard -> Math.max(MIN_LIST_BYTES, shard.file().bytes()))
+                .mapToLong(shard -> Math.max(
+                        shard.file().isEmbedded() ? 0 : MIN_LIST_BYTES,
+                        shard.file().bytes()))
                 .sum();
         if (sequenceOf(backup.origin()) >= sequenceOf(newest)) {
             newest = backup.origin();

@@ -35,7 +35,8 @@ class AlreadyWrittenShardsTest {
                 Optional.empty(),
                 false,
                 SnapshotAttempts.next(new BackupId("b1")),
-                false);
+                false,
+                0);
         Job earlier = new Job(
                 new TaskId("t1"),
                 1,

@@ -351,7 +351,8 @@ class ClusterTableBackupTest {
                 Optional.empty(),
                 false,
                 SnapshotAttempts.next(request.id()),
-                false);
+                false,
+                0);
         AssignedShardBackup backup = new AssignedShardBackup(
                 fixture.context(N1),
                 forged,

@@ -19,6 +19,7 @@ import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
@@ -83,6 +84,7 @@ final class SkippingNode {
     BasePieceMemoryLimit reuseLimit = new BasePieceMemoryLimit();
     Throttle throttle = Throttle.NONE;
     int seriesLength = 1_000;
+    int embeddedBytes = ManifestCodec.MAX_EMBEDDED_BYTES;
     int pieceBytes = PIECE_BYTES;
     int parallelShards;
 
@@ -196,7 +198,7 @@ final class SkippingNode {
                 () -> Instant.EPOCH,
                 ManualTicker.slowTables(),
                 names,
-                new PieceSettings((location, rule) -> seriesLength, pieceBytes, spool, () -> reuseLimit),
+                new PieceSettings((location, rule) -> seriesLength, pieceBytes, spool, () -> reuseLimit, embeddedBytes),
                 AdminApi::withoutPrefix,
                 known,
                 BackupOwnership.OF_ALL);

@@ -38,7 +38,7 @@ record GeneratedShard(BackupContext context, ObjectStore location, int pieces, A
             Path directory, ObjectStore location, int parallelShards, int pieces, BasePieceMemoryLimit limit)
             throws IOException {
         TestLocation node = new TestLocation(directory);
-        node.pieces = new PieceSettings((at, rule) -> 5, PIECE_BYTES, directory.resolve("spool"), () -> limit);
+        node.pieces = new PieceSettings((at, rule) -> 5, PIECE_BYTES, directory.resolve("spool"), () -> limit, 0);
         return new GeneratedShard(
                 node.context(TestLocation.NODE, Throttle.NONE, parallelShards), location, pieces, new AtomicInteger());
     }
