@@ -255,6 +255,16 @@ final class RetryingStore extends ReadForwardingStore {
                 }));
     }
 
+    /** Needs no retries, since {@link #delete} has them for the names that remain. */
+    @Override
+    public List<ObjectName> tryDelete(List<ObjectName> names) throws IOException {
+        try {
+            return requests.once(() -> store.tryDelete(names));
+        } finally {
+            names.forEach(changed);
+        }
+    }
+
     @Override
     public Set<ObjectName> unfinished() throws IOException {
         return requests.ask("list unfinished", again -> store.unfinished());

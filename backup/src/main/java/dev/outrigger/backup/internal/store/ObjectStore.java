@@ -30,6 +30,9 @@ public interface ObjectStore extends AutoCloseable {
     /** The name of the directory or prefix with the pieces of incremental backups. */
     String PIECES = "pieces";
 
+    /** How many objects one request can delete. */
+    int MAX_BATCH = 1_000;
+
     /**
      * Returns a store that takes the place of this one and of its pieces, for a caller that watches its long calls.
      *
@@ -302,6 +305,17 @@ public interface ObjectStore extends AutoCloseable {
 
     /** Deletes an object, if it exists. */
     void delete(ObjectName name) throws IOException;
+
+    /**
+     * Tries to delete several objects with one request, in any order. Reports no failure of the store: the caller passes each remaining name to
+     * {@link #delete}, which tells what is wrong. By default all remain.
+     *
+     * @param names at most {@value #MAX_BATCH}
+     * @return the names of the objects that may still exist, in the given order
+     */
+    default List<ObjectName> tryDelete(List<ObjectName> names) throws IOException {
+        return names;
+    }
 
     /**
      * Returns the names of objects that somebody has begun to write and not finished. The objects may exist. Finds none if the store

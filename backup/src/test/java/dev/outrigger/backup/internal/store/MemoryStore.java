@@ -290,6 +290,29 @@ public final class MemoryStore implements ObjectStore {
         runWithHook(Operation.DELETE, name.value(), () -> contents.remove(name));
     }
 
+    /** Lets all clients delete in batches, as they do in a bucket. */
+    public void allowBatches() {
+        contents.deletesBatches = true;
+        contents.pieces().deletesBatches = true;
+    }
+
+    /** Deletes the last name first. The hook sees each name, so that it can fail single ones, or end the process among them. */
+    @Override
+    public List<ObjectName> tryDelete(List<ObjectName> names) throws IOException {
+        if (!contents.deletesBatches) {
+            return names;
+        }
+        List<ObjectName> remaining = new ArrayList<>();
+        for (ObjectName name : names.reversed()) {
+            try {
+                delete(name);
+            } catch (StoreException e) {
+                remaining.addFirst(name);
+            }
+        }
+        return remaining;
+    }
+
     @Override
     public int removeUnfinished(String prefix, boolean dryRun) throws IOException {
         return runWithHook(Operation.REMOVE_UNFINISHED, prefix, () -> contents.removeUnfinished(prefix, dryRun));
@@ -364,6 +387,7 @@ public final class MemoryStore implements ObjectStore {
         private volatile Predicate<ObjectName> linked = name -> false;
         private volatile long changes;
         private volatile int parallelRequests = 1;
+        private volatile boolean deletesBatches;
         private volatile int listingDelay;
         private volatile long unlisted;
         private volatile InstantSource clock = InstantSource.system();

@@ -211,6 +211,22 @@ public abstract class ObjectStoreContract {
     }
 
     @Test
+    void aBatchLeavesOnlyTheObjectsThatItReturnsAndThoseThatItDoesNotName() throws Exception {
+        List<ObjectName> names = List.of(new ObjectName("a&b~1"), new ObjectName("a%2Fb+c"), new ObjectName("gone"));
+        store.putIfAbsent(names.get(0), HELLO);
+        store.putIfAbsent(names.get(1), HELLO);
+        store.putIfAbsent(NAME, HELLO);
+
+        List<ObjectName> remaining = store.tryDelete(names);
+
+        assertThat(names).containsAll(remaining);
+        for (ObjectName name : remaining) {
+            store.delete(name);
+        }
+        assertThat(store.list("", "", 10)).extracting(StoredObject::name).containsExactly(NAME);
+    }
+
+    @Test
     @NeedsUnix("any character in a file name")
     void namesMayHaveAnyVisibleCharacterAndTheirFullLength() throws Exception {
         List<ObjectName> names = new ArrayList<>();

@@ -151,6 +151,7 @@ public final class S3Connection implements AutoCloseable {
                 .overrideConfiguration(configuration(profile, failedHost)
                         .addExecutionInterceptor(new AttemptCount())
                         .addExecutionInterceptor(new EncryptionHeaders(settings))
+                        .addExecutionInterceptor(new S3BatchDelete.Md5Header())
                         .build());
         // FIPS and dual-stack select Amazon hosts. With an endpoint, the AWS CLI ignores them, but the SDK would fail.
         endpoint.url()

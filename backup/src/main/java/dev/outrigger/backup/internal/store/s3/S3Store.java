@@ -323,6 +323,11 @@ public final class S3Store implements ObjectStore {
     }
 
     @Override
+    public List<ObjectName> tryDelete(List<ObjectName> names) throws IOException {
+        return names.size() < 2 ? names : S3BatchDelete.send(bucket, names);
+    }
+
+    @Override
     public Set<ObjectName> unfinished() throws IOException {
         return new S3OpenUploads(bucket)
                 .list("").stream().map(S3OpenUploads.OpenUpload::name).collect(Collectors.toSet());

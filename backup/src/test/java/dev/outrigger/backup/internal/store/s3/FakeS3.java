@@ -93,6 +93,15 @@ public final class FakeS3 implements AutoCloseable {
         public Optional<String> header(String name) {
             return Optional.ofNullable(headers.getFirst(name));
         }
+
+        /** Returns the keys in the body of DeleteObjects. */
+        public List<String> deletedKeys() {
+            return Pattern.compile("<Key>(.*?)</Key>")
+                    .matcher(new String(body, UTF_8))
+                    .results()
+                    .map(key -> key.group(1))
+                    .toList();
+        }
     }
 
     /** A response. */
@@ -169,9 +178,14 @@ public final class FakeS3 implements AutoCloseable {
     /** Writes the objects below one prefix to another one, as new objects. */
     public synchronized void copy(String from, String to) {
         for (String key : keys(from)) {
-            Call call = new Call("PutObject", to + key.substring(from.length()), Map.of(), new Headers(), new byte[0]);
-            put(call, call, objects.get(key).content());
+            add(to + key.substring(from.length()), objects.get(key).content());
         }
+    }
+
+    /** Writes an object without a request. */
+    public synchronized void add(String key, byte[] content) {
+        Call call = new Call("PutObject", key, Map.of(), new Headers(), new byte[0]);
+        put(call, call, content);
     }
 
     public synchronized Optional<String> header(String key, String name) {
@@ -234,7 +248,10 @@ public final class FakeS3 implements AutoCloseable {
         String operation = switch (exchange.getRequestMethod()) {
             case "HEAD" -> "HeadObject";
             case "PUT" -> ofUpload ? "UploadPart" : "PutObject";
-            case "POST" -> ofUpload ? "CompleteMultipartUpload" : "CreateMultipartUpload";
+            case "POST" ->
+                ofUpload
+                        ? "CompleteMultipartUpload"
+                        : query.containsKey("delete") ? "DeleteObjects" : "CreateMultipartUpload";
             case "DELETE" -> ofUpload ? "AbortMultipartUpload" : "DeleteObject";
             default ->
                 ofUpload
@@ -267,6 +284,7 @@ public final class FakeS3 implements AutoCloseable {
                 objects.remove(call.key());
                 yield new Answer(204, versioned ? Map.of("x-amz-delete-marker", "true") : Map.of(), new byte[0]);
             }
+            case "DeleteObjects" -> deleteAll(call);
             case "CreateMultipartUpload" -> {
                 uploads.put("upload-" + ++changes, new Upload(call, new TreeMap<>()));
                 yield Answer.xml(tag("InitiateMultipartUploadResult", tag("UploadId", "upload-" + changes)));
@@ -285,6 +303,27 @@ public final class FakeS3 implements AutoCloseable {
                                 .collect(Collectors.joining())));
             default -> ofUpload(call);
         });
+    }
+
+    /** Amazon checks the permission for each key, and answers with the status 200 even if it denies all. */
+    private Answer deleteAll(Call call) {
+        if (!call.header("Content-MD5")
+                .equals(Optional.of(PartBuffer.of(call.body()).md5()))) {
+            return Answer.error(400, "InvalidRequest");
+        }
+        if (call.deletedKeys().size() > 1_000) {
+            return Answer.error(400, "MalformedXML");
+        }
+        StringBuilder results = new StringBuilder();
+        for (String key : call.deletedKeys()) {
+            if (isAllowed("s3:DeleteObject", key)) {
+                objects.remove(key);
+                results.append(tag("Deleted", tag("Key", key) + (versioned ? tag("DeleteMarker", true) : "")));
+            } else {
+                results.append(tag("Error", tag("Key", key) + tag("Code", "AccessDenied")));
+            }
+        }
+        return Answer.xml(tag("DeleteResult", results));
     }
 
     private static Answer assumeRole(Call call) {
@@ -326,7 +365,8 @@ public final class FakeS3 implements AutoCloseable {
         }
         boolean isEncrypted = call.header(ENCRYPTION).equals(Optional.of("aws:kms"))
                 && call.header(ENCRYPTION + "-aws-kms-key-id").equals(demandedKey);
-        if (!isAllowed(actionOf(call), call.key()) || (begins && demandedKey.isPresent() && !isEncrypted)) {
+        boolean isAllowed = call.operation().equals("DeleteObjects") || isAllowed(actionOf(call), call.key());
+        if (!isAllowed || (begins && demandedKey.isPresent() && !isEncrypted)) {
             return Optional.of(Answer.error(403, "AccessDenied"));
         }
         String kms = begins ? "kms:GenerateDataKey" : "kms:Decrypt";
