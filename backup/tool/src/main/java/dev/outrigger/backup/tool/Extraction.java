@@ -166,12 +166,10 @@ final class Extraction implements PartReceiver, AutoCloseable {
         return file.isEmpty()
                 ? all
                 : all.filtered((path, bytes) -> {
-                    boolean wanted = path.equals(file.get()) && !path.endsWith("/");
-                    if (wanted) {
-                        fileFound = true;
-                    }
-                    return wanted;
-                });
+                            fileFound = true;
+                            return true;
+                        })
+                        .only(Set.of(file.get()));
     }
 
     private synchronized Path beginTable(TableName table) throws IOException {

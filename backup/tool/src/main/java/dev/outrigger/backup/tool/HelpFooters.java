@@ -75,6 +75,10 @@ final class HelpFooters {
             ~incomplete in its name until its contents are verified. After an interruption,
             remove DIRECTORY and start again.
 
+            From an incremental backup, --file fetches and verifies only the pieces that
+            hold the file, its checksum and the lists of files. From a full backup, it reads
+            the whole shard.
+
             The JSON has backup_id, signature, directory, files and findings. Without
             --table, it also has failed_tables. With --file, it also has file.
             """ + FINDING + SIGNATURE + SEE_ALSO;

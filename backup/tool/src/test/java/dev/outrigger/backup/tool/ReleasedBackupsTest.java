@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads what the releases have written, as the README beside the samples describes it. */
 class ReleasedBackupsTest extends ToolTestBase {
@@ -36,6 +37,30 @@ class ReleasedBackupsTest extends ToolTestBase {
                                 .map(file -> file.string("table") + "/" + file.longValue("shard") + "/"
                                         + file.string("path"))
                                 .toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"incremental", "encrypted-incremental"})
+    void eachFileOfTheFirstIncrementalBackupsIsExtractedAlone(String sample) throws Exception {
+        unpack(RELEASES.resolve("114be704/series.tar.gz"));
+        String extract = "extract var/backups/" + sample + " tuesday --signing-key-file var/lib/keys/signing.key"
+                + " --identity-file var/lib/keys/offline.key";
+        run(extract + " --to all").succeeded();
+        List<String> paths = tree("all/orders/0").stream()
+                .filter(path -> Files.isRegularFile(home.resolve("all/orders/0").resolve(path)))
+                .toList();
+
+        assertThat(paths).hasSizeGreaterThan(1);
+        for (String path : paths) {
+            String to = "one-" + paths.indexOf(path);
+            Run.in(home, Stream.concat(
+                                    Stream.of((extract + " --table orders --shard 0 --to " + to).split(" ")),
+                                    Stream.of("--file", path))
+                            .toArray(String[]::new))
+                    .succeeded();
+            Path whole = home.resolve("all/orders/0").resolve(path);
+            assertThat(home.resolve(to).resolve(whole.getFileName())).hasSameBinaryContentAs(whole);
+        }
     }
 
     @ParameterizedTest

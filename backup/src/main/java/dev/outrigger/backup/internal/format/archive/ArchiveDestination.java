@@ -1,8 +1,13 @@
 package dev.outrigger.backup.internal.format.archive;
 
+import dev.outrigger.backup.internal.format.archive.tar.EntryName;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Receives the files of one archive. Used by one thread. */
 public abstract class ArchiveDestination {
@@ -45,8 +50,27 @@ public abstract class ArchiveDestination {
 
     /** Returns a destination that passes some files on to this one. The others are verified too, and discarded. */
     public final ArchiveDestination filtered(Filter filter) {
+        return filtered(filter, Optional.empty());
+    }
+
+    /**
+     * Returns a destination that passes on only the files with some paths, and no directory. From an archive in pieces, the reader fetches only
+     * what it needs to find and verify these files, so it does not notice damage of other pieces.
+     */
+    public final ArchiveDestination only(Set<String> paths) {
+        NavigableSet<String> sorted = new TreeSet<>(EntryName::compare);
+        sorted.addAll(paths);
+        return filtered((path, bytes) -> sorted.contains(path) && !path.endsWith("/"), Optional.of(sorted));
+    }
+
+    private ArchiveDestination filtered(Filter filter, Optional<NavigableSet<String>> selection) {
         ArchiveDestination accepted = this;
         return new ArchiveDestination() {
+            @Override
+            Optional<NavigableSet<String>> selection() {
+                return selection;
+            }
+
             @Override
             OutputStream create(ArchivedFile file) throws IOException {
                 return filter.accepts(file.name().value(), file.bytes())
@@ -71,6 +95,11 @@ public abstract class ArchiveDestination {
                 accepted.close();
             }
         };
+    }
+
+    /** Returns the paths of the only files that need to be read, in the order of an archive; empty if all must be read. */
+    Optional<NavigableSet<String>> selection() {
+        return Optional.empty();
     }
 
     /** Creates a file. The caller writes and closes it before it creates the next file. */

@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /** The files of one {@link FileList}, and which of them were found. Other programs may have written them in another order. Not thread-safe. */
 final class ExpectedFiles {
@@ -43,6 +44,11 @@ final class ExpectedFiles {
     boolean isDirectory(String name) {
         int position = search(name + "/");
         return position < files.size() && nameAt(position).startsWith(name + "/");
+    }
+
+    /** Returns the positions of the files that were found. */
+    IntStream found() {
+        return found.stream();
     }
 
     /** Returns the first file that was not found. */

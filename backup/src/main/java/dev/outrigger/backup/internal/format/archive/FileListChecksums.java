@@ -4,10 +4,10 @@ import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.json.JsonFormatException;
 import dev.outrigger.json.JsonReader;
 import dev.outrigger.json.JsonWriter;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
@@ -42,10 +42,11 @@ final class FileListChecksums {
         values[position] = crc32c;
     }
 
-    /** Returns the position of the first file whose checksum differs in another list of the same length. */
-    OptionalInt firstDifference(FileListChecksums other) {
-        int position = Arrays.mismatch(values, other.values);
-        return position < 0 ? OptionalInt.empty() : OptionalInt.of(position);
+    /** Returns the first of some positions at which the checksum differs in another list of the same length. */
+    OptionalInt firstDifference(FileListChecksums other, IntStream positions) {
+        return positions
+                .filter(position -> values[position] != other.values[position])
+                .findFirst();
     }
 
     /** Returns the maximum length of the document for a number of files. */

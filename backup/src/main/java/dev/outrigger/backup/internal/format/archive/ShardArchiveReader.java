@@ -14,6 +14,7 @@ import java.io.OutputStream;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -26,6 +27,9 @@ import java.util.zip.CRC32C;
  *
  * <p>Hashes all data, and compares it with what is known of the archive from elsewhere. No name leads out of the destination. Links,
  * devices and sparse files are refused. An archive cannot make the reader use more memory or write more data than expected.
+ *
+ * <p>If the destination wants {@linkplain ArchiveDestination#only only some files} of an archive in pieces, the reader skips the others. Only
+ * {@link ShardArchiveWriter} writes pieces, so the names and lengths in a list tell where each entry begins.
  */
 public final class ShardArchiveReader {
 
@@ -35,6 +39,9 @@ public final class ShardArchiveReader {
     private final ArchiveSummary expected;
     private final ArchiveDestination destination;
     private final TransferControl transferControl;
+
+    /** The paths of the files to read; empty if nothing is skipped. */
+    private final Optional<NavigableSet<String>> selection;
 
     private final byte[] buffer = new byte[CHUNK_BYTES];
     private final EntryNameCheck names = new EntryNameCheck();
@@ -49,10 +56,12 @@ public final class ShardArchiveReader {
             ArchiveInput archive,
             ArchiveSummary expected,
             ArchiveDestination destination,
+            Optional<NavigableSet<String>> selection,
             TransferControl transferControl) {
         this.archive = archive;
         this.expected = expected;
         this.destination = destination;
+        this.selection = selection;
         this.transferControl = transferControl;
     }
 
@@ -93,7 +102,8 @@ public final class ShardArchiveReader {
             TransferControl transferControl)
             throws IOException, InterruptedException {
         try (ArchiveInput archive = new ArchiveInput(in, expected.rawBytes())) {
-            return new ShardArchiveReader(archive, expected, destination, transferControl).extractAll();
+            Optional<NavigableSet<String>> selection = destination.selection().filter(any -> in.canSkip());
+            return new ShardArchiveReader(archive, expected, destination, selection, transferControl).extractAll();
         } catch (ClosedByInterruptException e) {
             throw TransferControl.interruption(e);
         } finally {
@@ -102,27 +112,42 @@ public final class ShardArchiveReader {
     }
 
     private ArchiveHeader extractAll() throws IOException, InterruptedException {
+        if (selection.isPresent()) {
+            archive.skipTo(0, 0); // Nothing is fetched ahead until the list tells what is needed.
+        }
         HeaderDocument document = readHeader();
         emptyDirectories = document.header().emptyDirectories();
         for (String directory : emptyDirectories.paths()) {
             destination.createDirectory(directory);
         }
-        extractGroup(document.files());
-        Optional<TarEntry> next = archive.next();
-        while (next.isPresent()) {
-            if (!document.isContinued() || !isFileNamed(next.orElseThrow(), FileList.ENTRY_NAME)) {
-                throw noChecksums();
+        if (selection.isPresent()) {
+            extractSelected(document, selection.get());
+        } else {
+            for (Optional<List<ArchivedFile>> list = Optional.of(document.files());
+                    list.isPresent();
+                    list = nextList(document)) {
+                extractGroup(list.get());
             }
-            extractGroup(FileList.decode(readMetadataEntry(next.orElseThrow(), maxListBytes())));
-            next = archive.next();
-        }
-        if (listedFiles != expected.entries()) {
-            throw otherNumberOfFiles();
         }
         readTail();
         archive.verify();
         destination.sync();
         return document.header();
+    }
+
+    /** Reads the list that follows the checksums of a group; empty at the end of the tar. */
+    private Optional<List<ArchivedFile>> nextList(HeaderDocument document) throws IOException, InterruptedException {
+        Optional<TarEntry> next = archive.next();
+        if (next.isEmpty()) {
+            if (listedFiles != expected.entries()) {
+                throw otherNumberOfFiles();
+            }
+            return Optional.empty();
+        }
+        if (!document.isContinued() || !isFileNamed(next.get(), FileList.ENTRY_NAME)) {
+            throw noChecksums();
+        }
+        return Optional.of(FileList.decode(readMetadataEntry(next.get(), maxListBytes())));
     }
 
     /** Extracts the files of a list, and compares them with the checksums that follow. */
@@ -140,6 +165,57 @@ public final class ShardArchiveReader {
             throw new CorruptArchiveException("the archive lacks the file " + missing.get());
         }
         compare(found, readChecksums(entry.orElseThrow(ShardArchiveReader::noChecksums), files.size()), files);
+    }
+
+    /** Reads the lists up to the last one that can have a selected file, and those files. Skips all else, to the end of the tar. */
+    private void extractSelected(HeaderDocument document, NavigableSet<String> paths)
+            throws IOException, InterruptedException {
+        long offset = archive.rawBytes();
+        for (String directory : emptyDirectories.paths()) {
+            offset = ArchiveInput.endOfDirectory(offset, directory);
+        }
+        List<ArchivedFile> list = document.files();
+        while (extractSelectedOfGroup(list, offset, paths)) {
+            list = nextList(document).orElseThrow(this::otherNumberOfFiles);
+            offset = archive.rawBytes();
+        }
+        archive.skipTo(expected.rawBytes(), expected.rawBytes());
+    }
+
+    /**
+     * Extracts the selected files of a list, and compares them with their checksums.
+     *
+     * @param start where the entry before the first file ends
+     * @return whether the next list is needed
+     */
+    private boolean extractSelectedOfGroup(List<ArchivedFile> list, long start, NavigableSet<String> paths)
+            throws IOException, InterruptedException {
+        ExpectedFiles files = register(list);
+        FileListChecksums found = new FileListChecksums(files.size());
+        long offset = start;
+        for (ArchivedFile file : list) {
+            String name = file.name().value();
+            long end = archive.endOfFile(offset, name, file.bytes());
+            if (paths.contains(name)) {
+                extract(skipToEntry(name, offset, end), files, found);
+            }
+            offset = end;
+        }
+        boolean needsNext = listedFiles < expected.entries()
+                && (list.isEmpty() || paths.higher(list.getLast().name().value()) != null);
+        if (needsNext || files.found().findAny().isPresent()) {
+            TarEntry checksums = skipToEntry(FileListChecksums.ENTRY_NAME, offset, offset);
+            compare(found, readChecksums(checksums, files.size()), files);
+        }
+        return needsNext;
+    }
+
+    private TarEntry skipToEntry(String name, long after, long until) throws IOException {
+        archive.skipTo(after, until);
+        return archive.next()
+                .filter(entry -> isFileNamed(entry, name))
+                .orElseThrow(() -> new CorruptArchiveException(
+                        "the archive does not have the entry " + new EntryName(name) + " where its list puts it"));
     }
 
     private HeaderDocument readHeader() throws IOException, InterruptedException {
@@ -226,7 +302,7 @@ public final class ShardArchiveReader {
 
     private static void compare(FileListChecksums found, FileListChecksums listed, ExpectedFiles files)
             throws CorruptArchiveException {
-        OptionalInt damaged = found.firstDifference(listed);
+        OptionalInt damaged = found.firstDifference(listed, files.found());
         if (damaged.isPresent()) {
             EntryName name = files.get(damaged.orElseThrow()).name();
             throw new CorruptArchiveException("the file " + name + " in the archive does not match its checksum");

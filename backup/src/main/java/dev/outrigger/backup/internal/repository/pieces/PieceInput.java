@@ -7,7 +7,9 @@ import dev.outrigger.backup.internal.format.archive.tar.CorruptArchiveException;
 import dev.outrigger.backup.internal.format.archive.tar.SingleFileInput;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,27 @@ public final class PieceInput extends CompressedInput {
             content.verify();
             content = null;
         }
+    }
+
+    @Override
+    public boolean canSkip() {
+        return true;
+    }
+
+    @Override
+    public OptionalLong skipTo(long offset, long until) throws IOException {
+        queue.moveTo(offset, until);
+        if (piece != null && offset < piece.end()) {
+            return OptionalLong.empty();
+        }
+        if (content != null) { // Its first bytes were used, and its hash is known only at its end.
+            content.transferTo(OutputStream.nullOutputStream());
+            content.verify();
+            content = null;
+        }
+        content = openNext();
+        return OptionalLong.of(
+                piece == null ? queue.rawBytes() : piece.end() - piece.piece().rawBytes());
     }
 
     private @Nullable SingleFileInput openNext() throws IOException {

@@ -46,11 +46,23 @@ final class PieceReadQueue implements Closeable {
     /** The memory of the piece that the reader has now. */
     private List<byte[]> current = new ArrayList<>();
 
-    /** @param stored empty if the piece is missing; the receiver closes it before it asks for the next */
-    record Opened(Piece piece, Optional<InputStream> stored) {}
+    /** The offset in the tar at which the next line of the list begins. */
+    private long listed;
+
+    /** Pieces that end at or before this offset are left out. */
+    private long from;
+
+    /** Pieces that begin at or after this offset are not fetched ahead. */
+    private long until = Long.MAX_VALUE;
+
+    /**
+     * @param end the offset in the tar at which the piece ends
+     * @param stored empty if the piece is missing; the receiver closes it before it asks for the next
+     */
+    record Opened(Piece piece, long end, Optional<InputStream> stored) {}
 
     /** @param memory for the piece; empty if it is only opened */
-    private record Fetch(Piece piece, List<byte[]> memory, Future<Optional<InputStream>> stored) {}
+    private record Fetch(Piece piece, long end, List<byte[]> memory, Future<Optional<InputStream>> stored) {}
 
     /** @param list closed with this queue */
     PieceReadQueue(PieceStore store, PieceListReader list, Predicate<Piece> wanted, ObjectStore.ReadAhead limits) {
@@ -60,6 +72,17 @@ final class PieceReadQueue implements Closeable {
         this.limits = limits;
     }
 
+    /** Leaves out the pieces before a range of the tar, and fetches ahead only within it. The previous range must have been read. */
+    void moveTo(long from, long until) {
+        this.from = from;
+        this.until = until;
+    }
+
+    /** Returns the length of the tar according to the list. Called after the last piece. */
+    long rawBytes() {
+        return listed;
+    }
+
     /** Returns the next wanted piece; empty at the end. */
     Optional<Opened> next() throws IOException {
         limits.memory().release(current);
@@ -67,24 +90,28 @@ final class PieceReadQueue implements Closeable {
         Fetch first = ahead.peek();
         if (first == null) {
             Optional<Piece> piece = nextWanted();
-            return piece.isEmpty() ? Optional.empty() : Optional.of(new Opened(piece.get(), store.read(piece.get())));
+            return piece.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Opened(piece.get(), listed, store.read(piece.get())));
         }
-        Opened opened = new Opened(first.piece(), await(first));
+        Opened opened = new Opened(first.piece(), first.end(), await(first));
         current = ahead.remove().memory();
         releasePermits(1);
         return Optional.of(opened);
     }
 
     private Optional<Piece> nextWanted() throws IOException {
-        Optional<Piece> piece = list.next();
-        while (piece.isPresent() && !wanted.test(piece.get())) {
-            piece = list.next();
+        for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
+            listed += Math.min(piece.get().rawBytes(), Long.MAX_VALUE - listed); // A list is untrusted input.
+            if (listed > from && wanted.test(piece.get())) {
+                return piece;
+            }
         }
-        return piece;
+        return Optional.empty();
     }
 
     private void fetchAhead() throws IOException {
-        while (wantsMore() && limits.objects().tryAcquire()) {
+        while (Math.max(listed, from) < until && wantsMore() && limits.objects().tryAcquire()) {
             permits++;
             Optional<Piece> piece = nextWanted();
             if (piece.isEmpty()) {
@@ -93,7 +120,7 @@ final class PieceReadQueue implements Closeable {
             }
             List<byte[]> memory = new ArrayList<>();
             FutureTask<Optional<InputStream>> task = new FutureTask<>(() -> fetch(piece.get(), memory));
-            ahead.add(new Fetch(piece.get(), memory, task));
+            ahead.add(new Fetch(piece.get(), listed, memory, task));
             // At least one byte more than the piece has, which shows the reader an object that is too long.
             limits.memory().tryTake(piece.get().bytes() / limits.memory().chunkBytes() + 1, memory);
             threads.execute(task);

@@ -7,6 +7,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Reads a tar compressed with zstd.
@@ -25,21 +26,28 @@ public final class ArchiveInput implements AutoCloseable {
 
     private final long expectedRawBytes;
     private final CompressedInput stored;
-    private final ZstdInputStreamNoFinalizer zstd;
-    private final DecompressedInput raw;
-    private final TarInput tar;
+    private final TarHeaderEncoder layout = new TarHeaderEncoder();
+
+    // Replaced when data is skipped.
+    private ZstdInputStreamNoFinalizer zstd;
+    private DecompressedInput raw;
+    private TarInput tar;
 
     public ArchiveInput(CompressedInput stored, long expectedRawBytes) throws IOException {
         this.expectedRawBytes = expectedRawBytes;
         this.stored = stored;
+        zstd = decompressor(stored);
+        raw = new DecompressedInput(zstd, 0, expectedRawBytes);
+        tar = new TarInput(raw);
+    }
+
+    private static ZstdInputStreamNoFinalizer decompressor(CompressedInput stored) throws IOException {
         InputStream staysOpen = new FilterInputStream(stored) {
             @Override
             public void close() {}
         };
-        zstd = new ZstdInputStreamNoFinalizer(staysOpen, RecyclingBufferPool.INSTANCE)
+        return new ZstdInputStreamNoFinalizer(staysOpen, RecyclingBufferPool.INSTANCE)
                 .setLongMax(Integer.numberOfTrailingZeros(MAX_WINDOW_BYTES));
-        raw = new DecompressedInput(zstd, expectedRawBytes);
-        tar = new TarInput(raw);
     }
 
     /** Returns the next entry; empty at the end of the tar. Called after the content of the previous entry was read. */
@@ -55,6 +63,51 @@ public final class ArchiveInput implements AutoCloseable {
         }
     }
 
+    /**
+     * Returns where the content of a file ends in a tar that {@link ArchiveOutput} has written. Reads nothing.
+     *
+     * @param after where the content of the previous entry ends
+     */
+    public long endOfFile(long after, String name, long bytes) throws IOException {
+        long content = nextBlock(after) + layout.header(name, bytes).length;
+        if (content < 0 || bytes > expectedRawBytes - content) {
+            throw new CorruptArchiveException("the archive lists more bytes than the recorded " + expectedRawBytes);
+        }
+        return content + bytes;
+    }
+
+    /** Returns where the entry of a directory ends. See {@link #endOfFile}. */
+    public static long endOfDirectory(long after, String name) throws IOException {
+        return nextBlock(after) + TarHeaderEncoder.directoryHeader(name).length;
+    }
+
+    private static long nextBlock(long offset) {
+        return offset + (-offset & (TarHeader.BYTES - 1));
+    }
+
+    /**
+     * Moves forward, so that the {@linkplain #next next} entry is the one that follows an offset.
+     *
+     * @param after where the content of an entry ends, or the tar
+     * @param until see {@link CompressedInput#skipTo}
+     */
+    public void skipTo(long after, long until) throws IOException {
+        long offset = nextBlock(after);
+        if (offset < raw.bytes()) {
+            throw new CorruptArchiveException("the archive has an entry that is longer than its list says");
+        }
+        OptionalLong frame = decode(() -> stored.skipTo(offset, until));
+        if (frame.isPresent()) {
+            zstd.close();
+            zstd = decompressor(stored);
+            raw = new DecompressedInput(zstd, frame.getAsLong(), expectedRawBytes);
+        }
+        tar = decode(() -> {
+            raw.skipNBytes(offset - raw.bytes());
+            return new TarInput(raw);
+        });
+    }
+
     /** Reads on after the last entry, where no data may follow. Returns false at the end. */
     public boolean readTail(byte[] buffer) throws IOException {
         int got = decode(() -> raw.read(buffer, 0, buffer.length));
@@ -66,7 +119,7 @@ public final class ArchiveInput implements AutoCloseable {
         return got > 0;
     }
 
-    /** Returns how many bytes of the tar were read. */
+    /** Returns how many bytes of the tar were read or skipped. */
     public long rawBytes() {
         return raw.bytes();
     }

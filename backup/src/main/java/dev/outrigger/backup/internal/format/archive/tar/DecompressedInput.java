@@ -2,6 +2,7 @@ package dev.outrigger.backup.internal.format.archive.tar;
 
 import dev.outrigger.backup.internal.disk.BlockInputStream;
 import java.io.BufferedInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -13,8 +14,17 @@ final class DecompressedInput extends BlockInputStream {
     private long bytes;
     private long headerEnd = Long.MAX_VALUE;
 
-    DecompressedInput(InputStream in, long maxBytes) {
-        this.in = new BufferedInputStream(in, (int) Math.max(1, Math.min(64 << 10, maxBytes)));
+    /** @param offset where the data of the decompressor begins in the tar */
+    DecompressedInput(InputStream in, long offset, long maxBytes) {
+        // The buffer reads on while bytes are available, which could fetch a piece that nobody needs.
+        InputStream onDemand = new FilterInputStream(in) {
+            @Override
+            public int available() {
+                return 0;
+            }
+        };
+        this.in = new BufferedInputStream(onDemand, (int) Math.max(1, Math.min(64 << 10, maxBytes)));
+        this.bytes = offset;
         this.maxBytes = maxBytes;
     }
 
@@ -40,7 +50,7 @@ final class DecompressedInput extends BlockInputStream {
         headerEnd = Long.MAX_VALUE;
     }
 
-    /** Returns how many bytes were read. */
+    /** Returns the offset of the next byte in the tar. */
     long bytes() {
         return bytes;
     }

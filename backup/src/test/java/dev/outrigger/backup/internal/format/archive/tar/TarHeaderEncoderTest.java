@@ -37,6 +37,21 @@ class TarHeaderEncoderTest {
         }
     }
 
+    /** A reader computes from these lengths where a stored piece has a file, so no release of the library may change them. */
+    @Test
+    void theLengthsOfHeadersAreThoseInStoredBackups() throws Exception {
+        TarHeaderEncoder layout = new TarHeaderEncoder();
+
+        assertThat(layout.header("n".repeat(99), 077777777777L)).hasSize(512);
+        assertThat(layout.header("n".repeat(100), 1)).hasSize(1_536);
+        assertThat(layout.header("grün", 1)).hasSize(1_536);
+        assertThat(layout.header("a", 0100000000000L)).hasSize(1_536);
+        assertThat(layout.header("n".repeat(502), 1)).hasSize(1_536);
+        assertThat(layout.header("n".repeat(503), 1)).hasSize(2_048);
+        assertThat(TarHeaderEncoder.directoryHeader("n".repeat(98))).hasSize(512);
+        assertThat(TarHeaderEncoder.directoryHeader("n".repeat(99))).hasSize(1_536);
+    }
+
     private static byte[] byLibrary(String name, long bytes) throws IOException {
         TarArchiveEntry entry = new TarArchiveEntry(name);
         entry.setSize(bytes);
