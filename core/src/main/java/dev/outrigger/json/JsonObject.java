@@ -1,6 +1,8 @@
 package dev.outrigger.json;
 
-import java.util.ArrayList;
+import static java.util.Objects.requireNonNull;
+
+import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -150,14 +152,22 @@ public final class JsonObject {
     }
 
     private static <T> List<T> checked(String name, List<?> elements, Class<T> type, String expectation) {
-        List<T> checked = new ArrayList<>();
         for (Object element : elements) {
-            if (!type.isInstance(element)) {
+            if (element instanceof JsonReader.Deferred ? type != JsonObject.class : !type.isInstance(element)) {
                 throw new JsonFormatException(name + ": holds " + kind(element) + " (expected: " + expectation + ")");
             }
-            checked.add(type.cast(element));
         }
-        return List.copyOf(checked);
+        return new AbstractList<>() {
+            @Override
+            public T get(int index) {
+                return type.cast(requireNonNull(parsed(elements.get(index))));
+            }
+
+            @Override
+            public int size() {
+                return elements.size();
+            }
+        };
     }
 
     private static <T> T required(String name, String expectation, Optional<T> value) {
@@ -165,11 +175,15 @@ public final class JsonObject {
     }
 
     private <T> Optional<T> typed(String name, Class<T> type, String expectation) {
-        Object value = fields.get(name);
+        Object value = parsed(fields.get(name));
         if (value != null && !type.isInstance(value)) {
             throw mismatch(name, value, expectation);
         }
         return Optional.ofNullable(type.cast(value));
+    }
+
+    private static @Nullable Object parsed(@Nullable Object value) {
+        return value instanceof JsonReader.Deferred deferred ? deferred.parse() : value;
     }
 
     private static JsonFormatException mismatch(String name, Object value, String expectation) {
@@ -190,7 +204,7 @@ public final class JsonObject {
         if (value instanceof List) {
             return "an array";
         }
-        return value instanceof JsonObject ? "an object" : "a number";
+        return value instanceof Number ? "a number" : "an object";
     }
 
     /** Returns only the number of fields, since their values may be secret. */

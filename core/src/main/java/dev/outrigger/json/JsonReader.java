@@ -8,11 +8,15 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.outrigger.internal.text.TypedText;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -27,11 +31,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Rejects documents that two parsers could read differently: the encoding must be UTF-8, no field may occur twice, nothing may
  * follow the object, and numbers must be valid JSON and in range. Size and depth are limited.
+ *
+ * <p>The result for a document of more than 1 MiB refers to the given bytes, to save memory. Do not change them while you use it.
  */
 public final class JsonReader {
 
     /** The default limit of the document size. */
     public static final int MAX_BYTES = 64 * 1024;
+
+    /** A tree needs five times the memory of its text. Above this size, the inner objects therefore stay text. */
+    private static final int LARGE_BYTES = 1024 * 1024;
+
+    private static final byte[] BYTE_ORDER_MARK = String.valueOf(TypedText.MARK).getBytes(UTF_8);
 
     private static final int MAX_DEPTH = 32;
     private static final int MAX_NUMBER_LENGTH = 64;
@@ -45,14 +56,32 @@ public final class JsonReader {
             .build();
 
     private final JsonParser parser;
-    private final String text;
+    private final byte[] utf8;
+    private final boolean large;
     private final Map<String, FieldReader> fieldReaders;
     private int depth;
 
-    private JsonReader(JsonParser parser, String text, Map<String, FieldReader> special) {
+    /** Whether the current value is only validated. */
+    private boolean discarding;
+
+    // The same position in the document. The parser counts characters.
+    private long charOffset;
+    private int byteOffset;
+
+    private JsonReader(JsonParser parser, byte[] utf8, int from, boolean large, Map<String, FieldReader> special) {
         this.parser = parser;
-        this.text = text;
+        this.utf8 = utf8;
+        this.byteOffset = from;
+        this.large = large;
         this.fieldReaders = special;
+    }
+
+    /** A valid object in a large document. It is parsed again when it is needed. */
+    record Deferred(byte[] utf8, int from, int to) {
+
+        JsonObject parse() {
+            return JsonReader.parse(utf8, from, to, Map.of());
+        }
     }
 
     /** Reads a field of the outermost object in a special way. */
@@ -69,8 +98,10 @@ public final class JsonReader {
      * @throws JsonFormatException if it is malformed, not an object, or above a limit: {@link #MAX_BYTES}, 32 levels, 64 digits
      */
     public static JsonObject object(byte[] utf8) {
-        String text = decode(utf8, MAX_BYTES);
-        return parse(text.indexOf(TypedText.MARK) == 0 ? text.substring(1) : text, Map.of());
+        requireSize(utf8, MAX_BYTES);
+        int mark = BYTE_ORDER_MARK.length;
+        boolean marked = utf8.length >= mark && Arrays.equals(utf8, 0, mark, BYTE_ORDER_MARK, 0, mark);
+        return parse(utf8, marked ? mark : 0, utf8.length, Map.of());
     }
 
     /**
@@ -113,29 +144,38 @@ public final class JsonReader {
     }
 
     private static JsonObject object(byte[] utf8, int maxBytes, Map<String, FieldReader> special) {
-        return parse(decode(utf8, maxBytes), special);
+        requireSize(utf8, maxBytes);
+        return parse(utf8, 0, utf8.length, special);
     }
 
-    private static JsonObject parse(String text, Map<String, FieldReader> special) {
-        try (JsonParser parser = FACTORY.createParser(text)) {
-            return new JsonReader(parser, text, special).readDocument();
+    private static void requireSize(byte[] utf8, int maxBytes) {
+        if (utf8.length > maxBytes) {
+            throw new JsonFormatException("JSON: " + utf8.length + " bytes, more than the limit of " + maxBytes);
+        }
+    }
+
+    private static JsonObject parse(byte[] utf8, int from, int to, Map<String, FieldReader> special) {
+        boolean large = to - from > LARGE_BYTES;
+        try (JsonParser parser = parser(utf8, from, to - from, large)) {
+            return new JsonReader(parser, utf8, from, large, special).readDocument();
         } catch (JsonProcessingException e) {
             // The message of Jackson quotes the document, which may be secret.
             throw error("malformed", e.getLocation());
+        } catch (CharacterCodingException e) {
+            throw new JsonFormatException("JSON: characters that are not UTF-8");
         } catch (IOException e) {
             throw new UncheckedIOException(e); // Cannot happen: the parser reads from memory.
         }
     }
 
-    private static String decode(byte[] utf8, int maxBytes) {
-        if (utf8.length > maxBytes) {
-            throw new JsonFormatException("JSON: " + utf8.length + " bytes, more than the limit of " + maxBytes);
+    /** Does not let Jackson decode, since it would guess the encoding. */
+    private static JsonParser parser(byte[] utf8, int from, int length, boolean large) throws IOException {
+        if (large) {
+            return FACTORY.createParser(
+                    new InputStreamReader(new ByteArrayInputStream(utf8, from, length), UTF_8.newDecoder()));
         }
-        try {
-            return UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8)).toString();
-        } catch (CharacterCodingException e) {
-            throw new JsonFormatException("JSON: characters that are not UTF-8");
-        }
+        CharBuffer text = UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8, from, length));
+        return FACTORY.createParser(text.array(), 0, text.limit());
     }
 
     private JsonObject readDocument() throws IOException {
@@ -170,8 +210,8 @@ public final class JsonReader {
                 throw error("a field is there twice");
             }
             parser.nextToken();
-            fields.put(
-                    name, specialHere.getOrDefault(name, JsonReader::readValue).read(this));
+            Object value = specialHere.getOrDefault(name, JsonReader::readMember).read(this);
+            fields.put(name, discarding ? null : value);
         }
         depth--;
         return new JsonObject(Collections.unmodifiableMap(fields));
@@ -179,9 +219,22 @@ public final class JsonReader {
 
     /** Returns the text of the current value. Also parses the value, so that malformed JSON is rejected. */
     private String readRawValue() throws IOException {
-        int from = Math.toIntExact(parser.currentTokenLocation().getCharOffset());
+        int from = byteOffset(parser.currentTokenLocation());
+        discarding = true;
         readValue();
-        return text.substring(from, Math.toIntExact(parser.currentLocation().getCharOffset()));
+        discarding = false;
+        return new String(utf8, from, byteOffset(parser.currentLocation()) - from, UTF_8);
+    }
+
+    /** Returns the index of a location in the bytes. It must not lie before that of the previous call. */
+    private int byteOffset(JsonLocation location) {
+        while (charOffset < location.getCharOffset()) {
+            // The first byte of a character begins with as many ones as the character has bytes, or with none.
+            int length = Math.max(1, Integer.numberOfLeadingZeros(~(utf8[byteOffset] << 24)));
+            byteOffset += length;
+            charOffset += length == 4 ? 2 : 1;
+        }
+        return byteOffset;
     }
 
     /** Returns the current value. If it is an array, passes its objects on and returns the other elements. */
@@ -207,10 +260,24 @@ public final class JsonReader {
         enter();
         List<@Nullable Object> elements = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
-            elements.add(readValue());
+            Object element = readMember();
+            if (!discarding) {
+                elements.add(element);
+            }
         }
         depth--;
         return Collections.unmodifiableList(elements);
+    }
+
+    /** Reads the value of a field or an element. A large object is not deferred, since the objects in it are. */
+    private @Nullable Object readMember() throws IOException {
+        if (!large || parser.currentToken() != JsonToken.START_OBJECT) {
+            return readValue();
+        }
+        int from = byteOffset(parser.currentTokenLocation());
+        JsonObject object = readObject(Map.of());
+        int to = byteOffset(parser.currentLocation());
+        return to - from > LARGE_BYTES ? object : new Deferred(utf8, from, to);
     }
 
     private void enter() {

@@ -1,13 +1,16 @@
 package dev.outrigger.json;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +19,46 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JsonReaderTest {
 
     private static final String CANARY = "canary-7f3a";
+
+    @Test
+    void aLargeDocumentGivesTheSameValues() {
+        String elements = IntStream.range(0, 30_000)
+                .mapToObj(i -> "{\"id\": " + i + ", \"text\":\"é€🌱\\n" + i + "\",\"in\":[{\"a\":1}]}")
+                .collect(joining(" ,\r\n"));
+        String document = "{\"é\":{\"a\":2},\"tables\":[{\"shards\":[" + elements + "]},{}],\"raw\":[" + elements + "],\"n\":12}";
+
+        JsonObject read = JsonReader.object(document.getBytes(UTF_8), Integer.MAX_VALUE, Set.of("raw", "n"));
+
+        List<JsonObject> shards = read.objects("tables").get(0).objects("shards");
+        assertThat(shards).hasSize(30_000);
+        for (int i = 0; i < shards.size(); i++) {
+            assertThat(shards.get(i).string("text")).isEqualTo("é€🌱\n" + i);
+        }
+        assertThat(shards.get(7).objects("in").get(0).longValue("a")).isOne();
+        assertThat(read.objects("tables").get(1).names()).isEmpty();
+        assertThat(read.string("raw")).isEqualTo("[" + elements + "]");
+        assertThat(read.object("é").longValue("a")).isEqualTo(2);
+        assertThat(read.string("n")).isEqualTo("12");
+        assertThatThrownBy(() -> read.objects("tables").get(0).longValues("shards"))
+                .hasMessage("shards: holds an object (expected: an array of whole numbers)");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"a":1,"a":2}  | a field is there twice
+            {"a":"\\ud800"} | half of a surrogate pair
+            {"a":"é"}      | not UTF-8
+            {"a":}         | malformed
+            """)
+    void aLargeDocumentIsValidatedAtOnce(String element, String fault) {
+        byte[] document = ("{\"list\":[" + " ".repeat(1 << 20) + element + "]}").getBytes(ISO_8859_1);
+
+        for (Set<String> raw : List.of(Set.<String>of(), Set.of("list"))) {
+            assertThatThrownBy(() -> JsonReader.object(document, document.length, raw))
+                    .isInstanceOf(JsonFormatException.class)
+                    .hasMessageContaining(fault);
+        }
+    }
 
     @Test
     void fieldsAreReadByType() {
