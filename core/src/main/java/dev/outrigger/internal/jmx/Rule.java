@@ -67,7 +67,12 @@ public final class Rule {
     /** Returns the expression that a whole text must match, or throws {@link IllegalArgumentException}. */
     public static Pattern compile(String pattern) {
         try {
-            return Pattern.compile("^.*(?:" + pattern + ").*$");
+            Pattern whole = Pattern.compile("^.*(?:" + pattern + ").*$");
+            if (EmptyMatches.count(whole) > EmptyMatches.MAX) {
+                throw new IllegalArgumentException("pattern: '" + pattern
+                        + "' (expected: fewer repetitions and alternatives that match an empty text)");
+            }
+            return whole;
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(
                     "pattern: '" + pattern + "' (expected: a regular expression; " + e.getDescription() + ")", e);
