@@ -28,12 +28,20 @@ final class SampleRecorder implements SampleWriter {
     /** The limit that stops an endless cursor. */
     static final int MAX_SAMPLES = 1_000_000;
 
+    /** The limit in a small heap, which so many samples would fill. The previous scrape may still need as much. */
+    private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 3;
+
+    // What a sample and each of its labels take besides their texts, if the host has created them for this scrape.
+    private static final int SAMPLE_BYTES = 100;
+    private static final int LABEL_BYTES = 50;
+
     /** Up to here, a double represents every integer. */
     private static final long MAX_EXACT = 1L << 52;
 
     private final FamilyMetadata family;
     private final boolean singleValues;
     private final RecordedSamples samples;
+    private long bytes;
 
     private SampleRecorder(FamilyMetadata family, int expected) {
         this.family = family;
@@ -44,8 +52,7 @@ final class SampleRecorder implements SampleWriter {
     /** Reads a cursor to its end. Returns the family, and a {@link FailedFamily} if samples are missing. */
     static List<FamilyResult> record(FamilyMetadata family, SampleCursor cursor) {
         ItemSamples.Cursor<?> items = cursor instanceof ItemSamples.Cursor<?> each ? each : null;
-        SampleRecorder recorder =
-                new SampleRecorder(family, items == null ? 1 : Math.min(items.remaining(), MAX_SAMPLES));
+        SampleRecorder recorder = new SampleRecorder(family, items == null ? 1 : expected(items));
         Throwable failure = null;
         boolean more = true;
         for (int steps = 0; more; steps++) {
@@ -57,6 +64,9 @@ final class SampleRecorder implements SampleWriter {
                 failure = failure == null || e instanceof OutOfMemoryError ? e : failure;
                 more = items != null && !(e instanceof VirtualMachineError);
             }
+            if (recorder.bytes > MAX_BYTES) {
+                return List.of(new FailedFamily(family.base(), tooLarge()));
+            }
             if (more && steps >= MAX_SAMPLES) {
                 recorder.samples.keepFirst(size);
                 failure = tooMany();
@@ -67,20 +77,25 @@ final class SampleRecorder implements SampleWriter {
         return failure == null ? List.of(recorded) : List.of(recorded, new FailedFamily(family.base(), failure));
     }
 
+    private static int expected(ItemSamples.Cursor<?> items) {
+        return (int) Math.min(items.remaining(), Math.min(MAX_SAMPLES, MAX_BYTES / SAMPLE_BYTES));
+    }
+
     @Override
     public void value(Labels labels, double value) {
         if (singleValues) {
-            requireRoom();
-            samples.add(requireNonNull(labels, "labels").fixed, value);
+            reserve(bytesOf(requireNonNull(labels, "labels")));
+            samples.add(labels.fixed, value);
         } else {
-            addTyped(MetricType.GAUGE, reader -> {}); // Reports the wrong type.
+            addTyped(MetricType.GAUGE, 0, reader -> {}); // Reports the wrong type.
         }
     }
 
     @Override
     public void value(Labels labels, long value) {
         if (singleValues && isLarge(value)) {
-            addTyped(family.type(), reader -> integer(reader, FamilyMetadata.suffixOf(family.type()), labels, value));
+            SampleSuffix suffix = FamilyMetadata.suffixOf(family.type());
+            addTyped(family.type(), bytesOf(labels), reader -> integer(reader, suffix, labels, value));
         } else {
             value(labels, (double) value);
         }
@@ -88,7 +103,7 @@ final class SampleRecorder implements SampleWriter {
 
     @Override
     public void state(Labels labels, String state, boolean holds) {
-        addTyped(MetricType.STATE_SET, reader -> {
+        addTyped(MetricType.STATE_SET, bytesOf(labels) + LABEL_BYTES, reader -> {
             FixedLabels label = FixedLabels.ofState(family, NameSyntax.repairLabel(family.base()), labels.fixed, state);
             integer(reader, SampleSuffix.NONE, labels, holds ? 1 : 0).lastLabel = label;
         });
@@ -97,7 +112,7 @@ final class SampleRecorder implements SampleWriter {
     @Override
     public void histogram(Labels labels, BucketBounds bounds, long[] counts, double sum) {
         long[] copy = counts.clone();
-        addTyped(MetricType.HISTOGRAM, reader -> {
+        addTyped(MetricType.HISTOGRAM, bytesOf(labels) + (long) Long.BYTES * copy.length, reader -> {
             requireNoLabel(labels, "le");
             if (copy.length != bounds.buckets()) {
                 throw new IllegalArgumentException("counts: " + copy.length + " (expected: " + bounds.buckets() + ")");
@@ -114,7 +129,7 @@ final class SampleRecorder implements SampleWriter {
 
     @Override
     public void quantile(Labels labels, double quantile, double value) {
-        addTyped(MetricType.SUMMARY, reader -> {
+        addTyped(MetricType.SUMMARY, bytesOf(labels), reader -> {
             requireNoLabel(labels, "quantile");
             if (!(quantile >= 0 && quantile <= 1)) {
                 throw new IllegalArgumentException("quantile: " + quantile + " (expected: 0 to 1)");
@@ -125,7 +140,7 @@ final class SampleRecorder implements SampleWriter {
 
     @Override
     public void summary(Labels labels, long count, double sum) {
-        addTyped(MetricType.SUMMARY, reader -> {
+        addTyped(MetricType.SUMMARY, bytesOf(labels), reader -> {
             integer(reader, SampleSuffix.COUNT, labels, count);
             number(reader, SampleSuffix.SUM, labels, sum);
         });
@@ -154,8 +169,8 @@ final class SampleRecorder implements SampleWriter {
         });
     }
 
-    private void addTyped(MetricType type, Consumer<SampleReader> series) {
-        requireRoom();
+    private void addTyped(MetricType type, long contentBytes, Consumer<SampleReader> series) {
+        reserve(SAMPLE_BYTES + contentBytes);
         samples.add(SuffixSet.ofType(type) & ~SuffixSet.of(SampleSuffix.CREATED), (reader, labels) -> {
             if (family.type() != type) {
                 throw new IllegalStateException(type + " sample in " + family.base() + " of type " + family.type());
@@ -170,9 +185,13 @@ final class SampleRecorder implements SampleWriter {
             List<String> values,
             double value,
             Consumer<Sample> rest) {
-        requireRoom();
         List<String> ownNames = List.copyOf(names);
         List<String> ownValues = List.copyOf(values);
+        long contentBytes = SAMPLE_BYTES;
+        for (String each : ownValues) {
+            contentBytes += LABEL_BYTES + each.length();
+        }
+        reserve(contentBytes);
         samples.add(
                 SuffixSet.of(suffix),
                 (reader, labels) -> rest.accept(reader.add(suffix, labels.set(ownNames, ownValues), value)));
@@ -207,10 +226,24 @@ final class SampleRecorder implements SampleWriter {
         }
     }
 
-    private void requireRoom() {
+    /** Labels have each text twice, as it is and encoded. A missing argument is reported when the copy is read. */
+    private static long bytesOf(@Nullable Labels labels) {
+        return labels == null ? 0 : (long) LABEL_BYTES * labels.fixed.size() + 2L * labels.fixed.text().length;
+    }
+
+    private void reserve(long contentBytes) {
         if (samples.size() > MAX_SAMPLES) {
             throw tooMany();
         }
+        bytes += SAMPLE_BYTES + contentBytes;
+        if (bytes > MAX_BYTES) {
+            throw tooLarge();
+        }
+    }
+
+    private static IllegalStateException tooLarge() {
+        return new IllegalStateException("The metric is left out, because its samples need more than a third of the"
+                + " heap. Give it fewer series, or raise -Xmx.");
     }
 
     private static IllegalStateException tooMany() {
