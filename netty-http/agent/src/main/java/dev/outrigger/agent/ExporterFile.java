@@ -22,6 +22,9 @@ import java.util.function.Function;
  */
 record ExporterFile(JmxRules rules, int ruleCount, Duration startDelay, boolean excludeJvmMetrics) {
 
+    /** A rule takes several kilobytes, however short its text is. */
+    static final int MAX_RULES = 5_000;
+
     private static final List<String> JDK_MBEANS =
             List.of("java.lang:*", "java.nio:*", "java.util.logging:*", "com.sun.management:*", "jdk.management*:*");
 
@@ -44,6 +47,9 @@ record ExporterFile(JmxRules rules, int ruleCount, Duration startDelay, boolean 
         readAttributes(root, "excludeObjectNameAttributes", rules::excludeObjectNameAttributes);
         root.mappings("metricCustomizers").forEach(customizer -> addCustomizer(customizer, rules));
         List<YamlMapping> listed = root.mappings("rules");
+        if (listed.size() > MAX_RULES) {
+            throw root.expected("rules", "at most " + MAX_RULES + " rules. Join similar rules by a group in their pattern");
+        }
         listed.forEach(rule -> rules.rule(rule(rule)));
         if (!root.hasValue("rules")) {
             rules.rule(JmxRule.builder().origin("the default rule").build());

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import dev.outrigger.agent.PasswordGuard.Account;
 import dev.outrigger.file.UnusableFileException;
 import dev.outrigger.internal.file.AccessFile;
+import dev.outrigger.internal.file.BoundedInput;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ final class PasswordFile implements AccessFile.Parser<Account> {
         Account nobody = Account.of(new ExporterPassword("", password -> false));
         PasswordFile parser = new PasswordFile(file, new VariableExpansion(environment));
         return AccessFile.read(
-                new AccessFile.Format<>("password", "credentials", YamlDocument.MAX_BYTES, nobody, parser),
+                new AccessFile.Format<>("password", "credentials", BoundedInput.MAX_BYTES, nobody, parser),
                 file,
                 nanoTime);
     }

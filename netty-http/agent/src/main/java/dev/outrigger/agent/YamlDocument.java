@@ -23,8 +23,11 @@ import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
@@ -38,8 +41,8 @@ import org.yaml.snakeyaml.resolver.Resolver;
  */
 final class YamlDocument {
 
-    /** 16 MiB, which is more than the 3 million characters that the exporter reads. */
-    static final int MAX_BYTES = 16777216;
+    /** A node takes about 300 bytes, however short its text is. */
+    static final int MAX_NODES = 50_000;
 
     private static final String OTHER_ENCODING =
             "The line has bytes of another encoding, such as UTF-16 or Latin-1. Save the file as UTF-8.";
@@ -54,6 +57,10 @@ final class YamlDocument {
 
     /** An alias or a merge key shows the same key in several mappings. */
     private final Set<Node> readKeys = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    // What has been read. The target of an alias counts each time.
+    private int nodes;
+    private int characters;
 
     private final boolean blank;
     private final YamlMapping root;
@@ -106,7 +113,7 @@ final class YamlDocument {
     static byte[] contentOf(Path file) {
         String cause;
         try {
-            return BoundedInput.read(file, MAX_BYTES);
+            return BoundedInput.read(file, BoundedInput.MAX_BYTES);
         } catch (NoSuchFileException e) {
             cause = "The file does not exist. Check the path"
                     + (file.isAbsolute() ? "." : ", which is relative to " + System.getProperty("user.dir") + ".");
@@ -123,11 +130,25 @@ final class YamlDocument {
 
     private @Nullable Node compose(String text) {
         LoaderOptions options = new LoaderOptions();
-        // Nothing here expands aliases, so many of them do no harm.
+        // An alias is expanded only when it is read, and count() limits that.
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
         StreamReader reader = new StreamReader(text);
+        ParserImpl parser = new ParserImpl(reader, options) {
+            private int parsed;
+
+            @Override
+            public Event getEvent() {
+                Event event = super.getEvent();
+                if (event instanceof NodeEvent && ++parsed > MAX_NODES) {
+                    throw tooLarge(reader.getLine() + 1);
+                }
+                return event;
+            }
+        };
         try {
-            return new Composer(new ParserImpl(reader, options), new Resolver(), options).getSingleNode();
+            return new Composer(parser, new Resolver(), options).getSingleNode();
+        } catch (ExporterFileException e) {
+            throw e;
         } catch (MarkedYAMLException e) {
             Mark mark = e.getProblemMark();
             throw fault(mark.getLine() + 1, "Invalid YAML in column " + (mark.getColumn() + 1) + ": " + cause(e));
@@ -185,6 +206,21 @@ final class YamlDocument {
         YamlMapping mapping = new YamlMapping(this, path, line, entries);
         mappings.add(mapping);
         return mapping;
+    }
+
+    /** Counts a node that is being read, so that aliases cannot make a small file large. */
+    void count(Node node) {
+        characters += node instanceof ScalarNode scalar ? scalar.getValue().length() : 0;
+        if (++nodes > MAX_NODES || characters > BoundedInput.MAX_BYTES) {
+            throw tooLarge(line(node));
+        }
+    }
+
+    private ExporterFileException tooLarge(int line) {
+        return fault(
+                line,
+                "The file has more than " + MAX_NODES + " keys and values, or more than 1 MiB of them."
+                        + " An alias counts as all that it stands for. Shorten the file.");
     }
 
     void markAsRead(Node key) {

@@ -211,12 +211,11 @@ final class YamlMapping {
     }
 
     private List<Node> items(String key) {
-        return value(key)
+        List<Node> items = value(key)
                 .map(node -> node instanceof SequenceNode list ? list.getValue() : List.of(node))
-                .orElse(List.of())
-                .stream()
-                .filter(item -> !YamlNodes.isNull(item))
-                .toList();
+                .orElse(List.of());
+        items.forEach(document::count);
+        return items.stream().filter(item -> !YamlNodes.isNull(item)).toList();
     }
 
     private YamlMapping child(String key, Node node, int start) {

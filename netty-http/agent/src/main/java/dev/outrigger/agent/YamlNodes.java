@@ -1,6 +1,7 @@
 package dev.outrigger.agent;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -26,17 +27,27 @@ final class YamlNodes {
     /** Returns the entries of a mapping by their keys. Of two equal keys the later counts, and a merged key counts least. */
     static Map<String, Entry> entries(MappingNode mapping, YamlDocument document) {
         Map<String, Entry> entries = new LinkedHashMap<>();
-        addEntries(mapping, document, entries, Collections.newSetFromMap(new IdentityHashMap<>()));
+        Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        // No recursion, since merge keys can form a chain of any length.
+        List<MappingNode> stack = new ArrayList<>(List.of(mapping));
+        while (!stack.isEmpty()) {
+            MappingNode next = stack.remove(stack.size() - 1);
+            if (seen.add(next)) {
+                ownEntries(next, document).forEach(entries::putIfAbsent);
+                List<MappingNode> merged = merged(next, document);
+                Collections.reverse(merged);
+                stack.addAll(merged);
+            }
+        }
         return entries;
     }
 
-    private static void addEntries(MappingNode mapping, YamlDocument document, Map<String, Entry> all, Set<Node> seen) {
-        if (!seen.add(mapping)) {
-            return;
-        }
+    private static Map<String, Entry> ownEntries(MappingNode mapping, YamlDocument document) {
         Map<String, Entry> own = new LinkedHashMap<>();
         for (NodeTuple tuple : mapping.getValue()) {
             Node key = tuple.getKeyNode();
+            document.count(key);
+            document.count(tuple.getValueNode());
             String name = key instanceof ScalarNode scalar ? scalar.getValue() : "?";
             if (!tuple.getValueNode().getTag().startsWith(Tag.PREFIX)) {
                 // Otherwise the text behind a tag such as !vault would count as the value.
@@ -49,7 +60,11 @@ final class YamlNodes {
                         "The key '" + name + "' appears again, so its earlier value is ignored.");
             }
         }
-        own.forEach(all::putIfAbsent);
+        return own;
+    }
+
+    private static List<MappingNode> merged(MappingNode mapping, YamlDocument document) {
+        List<MappingNode> all = new ArrayList<>();
         for (NodeTuple tuple : mapping.getValue()) {
             if (tuple.getKeyNode().getTag().equals(Tag.MERGE)) {
                 Node value = tuple.getValueNode();
@@ -58,10 +73,12 @@ final class YamlNodes {
                         throw document.fault(
                                 YamlDocument.line(tuple.getKeyNode()), "The key '<<' needs an alias of a mapping.");
                     }
-                    addEntries(other, document, all, seen);
+                    document.count(other);
+                    all.add(other);
                 }
             }
         }
+        return all;
     }
 
     /** Returns a {@link Boolean}, a {@link Long} or a {@link Double} if the node is written as one, and else its text. */
@@ -106,9 +123,12 @@ final class YamlNodes {
     }
 
     private static double unsigned(String text, boolean whole) {
-        int colon = text.lastIndexOf(':');
-        if (colon >= 0) {
-            return 60 * unsigned(text.substring(0, colon), false) + Double.parseDouble(text.substring(colon + 1));
+        if (text.contains(":")) {
+            double sum = 0;
+            for (String digit : text.split(":", -1)) {
+                sum = 60 * sum + Double.parseDouble(digit);
+            }
+            return sum;
         } else if (text.startsWith("0x") || text.startsWith("0b")) {
             return new BigInteger(text.substring(2), text.startsWith("0x") ? 16 : 2).doubleValue();
         } else if (whole && text.startsWith("0")) {

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.internal.file.BoundedInput;
 import dev.outrigger.metrics.JmxRules;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -145,11 +146,11 @@ class ExporterFileTest {
 
     @Test
     void aHugeFileIsRefused(@TempDir Path home) throws Exception {
-        Path file = Files.write(home.resolve("a.yml"), new byte[YamlDocument.MAX_BYTES + 1]);
+        Path file = Files.write(home.resolve("a.yml"), new byte[BoundedInput.MAX_BYTES + 1]);
 
         assertThatThrownBy(() -> YamlDocument.contentOf(file))
                 .isInstanceOf(ExporterFileException.class)
-                .hasMessageContaining("it is larger than 16 MiB");
+                .hasMessageContaining("it is larger than 1 MiB");
     }
 
     @Test
