@@ -32,8 +32,8 @@ import software.amazon.awssdk.http.TlsTrustManagersProvider;
  */
 record CaBundle(String setting, Path file) {
 
-    /** Many times the size of all public authorities. */
-    static final int MAX_BYTES = 16 << 20;
+    /** Ten times the size of all public authorities. A parsed certificate takes several times the memory of its text. */
+    static final int MAX_BYTES = 2 << 20;
 
     /** Also matches a block without its end, so that a truncated file is noticed. */
     private static final Pattern BLOCK =

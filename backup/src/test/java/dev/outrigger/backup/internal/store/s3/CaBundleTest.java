@@ -7,8 +7,10 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.outrigger.backup.spi.S3Settings;
 import dev.outrigger.testing.Jdk;
+import dev.outrigger.testing.OtherProcess;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -26,6 +28,7 @@ import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.profiles.ProfileFile;
@@ -54,9 +57,11 @@ class CaBundleTest {
         keys.init(store, PASSWORD.toCharArray());
         tls = SSLContext.getInstance("TLS");
         tls.init(keys.getKeyManagers(), null, null);
-        pem = "-----BEGIN CERTIFICATE-----\n"
-                + Base64.getMimeEncoder()
-                        .encodeToString(store.getCertificate("store").getEncoded())
+        pem = pemOf(store.getCertificate("store").getEncoded());
+    }
+
+    private static String pemOf(byte[] certificate) {
+        return "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder().encodeToString(certificate)
                 + "\n-----END CERTIFICATE-----\n";
     }
 
@@ -121,14 +126,40 @@ class CaBundleTest {
         jvm.init((KeyStore) null);
         X509Certificate[] before = ((X509TrustManager) jvm.getTrustManagers()[0]).getAcceptedIssuers();
 
+        assertThat(trusted(bundle)).contains(before).hasSize(before.length + 1);
+    }
+
+    private static X509Certificate[] trusted(Path bundle) throws IOException {
         X509TrustManager trust = (X509TrustManager) CaBundle.load(
                         S3Settings.builder().build(),
                         new S3Environment(name -> null, Map.of("AWS_CA_BUNDLE", bundle.toString())::get),
                         new AwsProfile(ProfileFile.aggregator().build(), "default", List.of()))
                 .orElseThrow()
                 .trustManagers()[0];
+        return trust.getAcceptedIssuers();
+    }
 
-        assertThat(trust.getAcceptedIssuers()).contains(before).hasSize(before.length + 1);
+    @Test
+    @Tag("slow")
+    void aSmallHeapIsEnoughForTheLargestBundle() throws Exception {
+        byte[] certificate = Base64.getMimeDecoder().decode(pem.replaceAll("-----.*-----", ""));
+        StringBuilder all = new StringBuilder();
+        for (int i = 0; all.length() + pem.length() <= CaBundle.MAX_BYTES; i++) {
+            ByteBuffer.wrap(certificate).putInt(certificate.length - Integer.BYTES, i); // The end of the signature.
+            all.append(pemOf(certificate));
+        }
+
+        assertThat(OtherProcess.errorInHeap(64, Loader.class, Files.writeString(bundle, all)))
+                .isEmpty();
+    }
+
+    static final class Loader {
+
+        private Loader() {}
+
+        public static void main(String[] arguments) throws IOException {
+            assertThat(trusted(Path.of(arguments[0]))).hasSizeGreaterThan(3_000);
+        }
     }
 
     @Test
@@ -140,7 +171,7 @@ class CaBundleTest {
         Files.writeString(bundle, "");
         assertRefused("The file in AWS_CA_BUNDLE has no certificate.");
         Files.writeString(bundle, pem + "\n".repeat(CaBundle.MAX_BYTES));
-        assertRefused("Cannot read the file in AWS_CA_BUNDLE: it is larger than 16 MiB.");
+        assertRefused("Cannot read the file in AWS_CA_BUNDLE: it is larger than 2 MiB.");
         Files.delete(bundle);
         assertRefused("Cannot read the file in AWS_CA_BUNDLE: it does not exist.");
     }
