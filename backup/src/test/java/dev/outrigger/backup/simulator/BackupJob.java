@@ -23,19 +23,22 @@ final class BackupJob extends SimulatedJob {
 
     private final BackupRequest request;
     private final Simulation simulation;
+    private final EmbeddingChecks embedding;
     private boolean cancelsAtCommit;
     private Optional<LineageStamp> stamp = Optional.empty();
     private Boot boot;
     private BackupContext process;
     private CrossAttemptState snapshots;
+    private EmbeddingChecks.Readings readings;
 
     /** Those of the last attempt. */
     private List<KeyPair> recipients = List.of();
 
-    BackupJob(SimulatedNode node, BackupRequest request, Simulation simulation) {
+    BackupJob(SimulatedNode node, BackupRequest request, Simulation simulation, EmbeddingChecks embedding) {
         super(node, "job-" + request.token());
         this.request = request;
         this.simulation = simulation;
+        this.embedding = embedding;
     }
 
     BackupId backup() {
@@ -49,7 +52,7 @@ final class BackupJob extends SimulatedJob {
 
     /** Returns the same job on a node with a copy of the volume. */
     BackupJob on(SimulatedNode copy) {
-        return new BackupJob(copy, request, simulation);
+        return new BackupJob(copy, request, simulation, embedding);
     }
 
     @Override
@@ -65,6 +68,8 @@ final class BackupJob extends SimulatedJob {
                     : node.boot().forWriting(() -> node.stateOf(id) == LockOwnerState.RUNNING);
             process = node.newProcess(boot);
             snapshots = new CrossAttemptState();
+            readings = new EmbeddingChecks.Readings();
+            embedding.addBudget(request.id(), process.pieces().embeddedBytes());
         }
         Optional<ClearTextGuard> guard = simulation.lostRecipients().guard(this, store);
         // A node aborts a backup that spans a restore, so a backup that has begun under a notice stays an interim one.
@@ -75,7 +80,7 @@ final class BackupJob extends SimulatedJob {
         BackupAttempt attempt = new BackupAttempt(
                 process,
                 node.writer.isCluster()
-                        ? ClusterTableBackup.writer(new SimulatedMembers(simulation, node))
+                        ? ClusterTableBackup.writer(new SimulatedMembers(simulation, node, embedding))
                         : new LocalTableWriter(),
                 request,
                 boot.retrying(keys.repository(store), control()),
@@ -87,6 +92,7 @@ final class BackupJob extends SimulatedJob {
                 ? attempt::abort
                 : () -> {
                     simulation.active().writesIn(boot);
+                    embedding.begin(simulation.active(), readings);
                     attempt.run(snapshots);
                 };
     }
@@ -101,6 +107,11 @@ final class BackupJob extends SimulatedJob {
         } else if (phase.equals("committing")) {
             simulation.mayKillForOtherSettings();
         }
+    }
+
+    @Override
+    void endShard() {
+        embedding.shardDone(simulation.active());
     }
 
     @Override

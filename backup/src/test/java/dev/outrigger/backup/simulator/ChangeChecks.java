@@ -172,9 +172,11 @@ final class ChangeChecks {
         return known.computeIfAbsent(boot, any -> new HashMap<>());
     }
 
-    /** Called when a shard is at the location. Its boot may forget the files that the shard does not have. */
+    /** Called when a shard is at the location, or its list is embedded. Its boot may forget the files that the shard does not have. */
     void written(SimulatedProcess process, ShardReading reading) {
-        writerBegun.put(reading, begun.get(process));
+        if (writerBegun.put(reading, begun.get(process)) != null) {
+            return;
+        }
         Set<ShardReading.Key> present = reading.shard.files().values().stream()
                 .filter(reading::mayRemember)
                 .map(reading::key)

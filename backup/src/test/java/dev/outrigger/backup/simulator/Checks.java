@@ -48,6 +48,7 @@ final class Checks {
     private final CalendarChecks calendar;
     private final ChangeChecks changedFiles;
     private final SkipChecks skips;
+    private final EmbeddingChecks embedding;
     private final VerificationChecks verifications;
     private final List<RestoreJob> restores = new ArrayList<>();
 
@@ -70,7 +71,7 @@ final class Checks {
 
     private final DroppedCopies dropped = new DroppedCopies();
 
-    /** The files of all backups that exist. */
+    /** The files of all backups that exist, without the embedded ones. */
     private final Set<ObjectName> files = new TreeSet<>();
 
     /** A file that a restore has reported as damaged, though it is not. */
@@ -91,6 +92,7 @@ final class Checks {
         this.series = new SeriesChecks(damage, findings, coverage);
         this.changedFiles = new ChangeChecks(store, coverage);
         this.skips = new SkipChecks(changedFiles, coverage);
+        this.embedding = new EmbeddingChecks(store, encryption, skips, coverage);
         this.verifications = new VerificationChecks(store, damage, everCommitted, coverage);
         this.contents = new ContentChecks(store, pieces, skips);
         this.calendar = new CalendarChecks(everCommitted.values(), committedAt, new Losses(), coverage);
@@ -103,7 +105,8 @@ final class Checks {
                 .filter(backup -> findings.wasDamaged(backup.id()) && !findings.mayHaveRecovered(backup.id()))
                 .forEach(backup -> damage.seriesOf(backup).ifPresent(ended::add));
         MemoryStore.Hook reading = verifications.watching(damage.unreadable.watching(hook), process, ended);
-        MemoryStore.Hook writing = skips.watching(changedFiles.watching(reading, process), process);
+        MemoryStore.Hook writing =
+                embedding.watching(skips.watching(changedFiles.watching(reading, process), process), process);
         return encryption.watching(pieces.watching(series.watching(writing, ended), keys), keys);
     }
 
@@ -129,6 +132,10 @@ final class Checks {
 
     SkipChecks skips() {
         return skips;
+    }
+
+    EmbeddingChecks embedding() {
+        return embedding;
     }
 
     ChangeChecks changedFiles() {
@@ -200,9 +207,17 @@ final class Checks {
                 .reduce((one, other) -> isNewer(one, other) ? one : other);
     }
 
-    /** Returns the files of the backups that exist. */
+    /** Returns the files that the existing backups have at the location. */
     List<ObjectName> files() {
         return List.copyOf(files);
+    }
+
+    /** Returns the files of a backup that are not embedded. */
+    static List<ObjectName> filesAtLocation(Manifest backup) {
+        return backup.files()
+                .filter(file -> !file.isEmbedded())
+                .map(BackupFile::name)
+                .toList();
     }
 
     DroppedCopies dropped() {
@@ -306,6 +321,7 @@ final class Checks {
             throw new Violation("a restore takes a good file for damaged", wronglyReported.get());
         }
         pieces.requireRightOperations();
+        embedding.requireRightOperations();
         changedFiles.requireRightOperations();
         verifications.requireRightOperations();
         if (store.changes() == changes) {
@@ -342,9 +358,10 @@ final class Checks {
         }
         if (decided) {
             files.clear();
-            backups().forEach(backup -> backup.files().map(BackupFile::name).forEach(files::add));
+            backups().forEach(backup -> files.addAll(filesAtLocation(backup)));
             pieces.setBackups(backups());
         }
+        embedding.requireNoFiles(objects.keySet());
         pieces.requireNeeded();
         findings.requireStillDamaged(this::exists);
         for (ObjectName file : decided ? files : before.keySet()) {
@@ -398,6 +415,7 @@ final class Checks {
             encryption.requireRecipients(now);
             contents.require(now);
             series.check(now);
+            embedding.add(now);
         }
         if (!now.status().isBackup() && existed) {
             requireAllowed(before, deleter);

@@ -44,7 +44,7 @@ final class ContentChecks {
     void require(Manifest backup) throws IOException {
         Map<ObjectName, byte[]> files = new HashMap<>();
         for (BackupFile file : backup.files().toList()) {
-            byte[] bytes = store.read(file.name(), MAX_BYTES)
+            byte[] bytes = (file.isEmbedded() ? file.embedded() : store.read(file.name(), MAX_BYTES))
                     .filter(content -> Sha256.of(content).equals(file.sha256()))
                     .orElseThrow(() -> new Violation("a new backup is damaged", file.name()));
             List<KeyPair> recipients = Piece.isList(file.name()) ? List.of() : NodeKeys.recipientsOf(backup);

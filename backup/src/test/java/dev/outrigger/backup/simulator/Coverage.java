@@ -21,6 +21,17 @@ final class Coverage {
         WITH_AN_ID_USED_AGAIN,
         LISTED_PIECES,
         SHARED_PIECES,
+        EMBEDDED_LISTS,
+        EMBEDDED_AGE_FILES,
+
+        /** Some piece lists of a backup are embedded, and others are files. */
+        BACKUPS_WITH_BOTH_LAYOUTS,
+
+        CLUSTER_BACKUPS_WITH_BOTH_LAYOUTS,
+
+        /** The list of a shard only repeats pieces of earlier backups. */
+        SHARDS_WITHOUT_A_NEW_PIECE,
+
         REMOVED_PIECES,
         PIECES_MISSING_IN_LISTINGS,
         FILES_IN_DOUBT,

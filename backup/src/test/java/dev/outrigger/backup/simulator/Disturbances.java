@@ -2,7 +2,6 @@ package dev.outrigger.backup.simulator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
@@ -65,13 +64,19 @@ final class Disturbances {
             simulation.verifyAtOnce(node, backup.id());
         }
         List<Piece> pieces = checks.damage().piecesOf(backup);
-        String name = pieces.isEmpty() || choices.oneIn(4)
-                ? choices.pick(backup.files().toList()).name().value()
+        List<ObjectName> files = Checks.filesAtLocation(backup);
+        String name = choosesFile(files, pieces)
+                ? choices.pick(files).value()
                 : choices.pick(pieces).toString();
         simulation.occur(Fault.UNREADABLE_FILE, checks.damage().unreadable.add(name, choices));
         if (choices.oneIn(2)) {
             simulation.verifyAtOnce(node, backup.id());
         }
+    }
+
+    /** Chooses between the files and the pieces of a backup. It has at least one of either at the location. */
+    private boolean choosesFile(List<ObjectName> files, List<Piece> pieces) {
+        return pieces.isEmpty() || (!files.isEmpty() && choices.oneIn(4));
     }
 
     private void fault(SimulatedNode node) throws IOException {
@@ -168,8 +173,9 @@ final class Disturbances {
     /** Damages a file or a piece of a backup on which a deletion relies. */
     void damage(Manifest backup) throws IOException {
         List<Piece> pieces = checks.damage().piecesOf(backup);
-        if (pieces.isEmpty() || choices.oneIn(4)) {
-            damage(backup.files().map(BackupFile::name).toList(), Fault.FOUND_DAMAGE);
+        List<ObjectName> files = Checks.filesAtLocation(backup);
+        if (choosesFile(files, pieces)) {
+            damage(files, Fault.FOUND_DAMAGE);
         } else {
             damagePiece(pieces);
         }

@@ -2,6 +2,7 @@ package dev.outrigger.backup.simulator;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.DataFileName;
@@ -58,6 +59,18 @@ final class EncryptionChecks {
         }
     }
 
+    /** @param hasRecipients whether the document names any */
+    void requireHidden(EmbeddedFile file, ObjectName document, boolean hasRecipients) {
+        boolean isEncrypted = hasRecipients
+                || use == SimulatedKeys.Use.EVERYBODY
+                || file.name().value().endsWith(".age");
+        requireHidden(
+                document + ": " + file.name(),
+                new String(file.stored(), ISO_8859_1),
+                file.shard().isEmpty(),
+                isEncrypted);
+    }
+
     /**
      * @param isData whether the object must be encrypted if its writer has recipients
      * @param recipients of its writer
@@ -67,6 +80,10 @@ final class EncryptionChecks {
         // Where some write in clear, others copy the errors of their tables into tombstones.
         boolean isEncrypted = use == SimulatedKeys.Use.EVERYBODY
                 || (isData || name.endsWith(".pieces") ? !recipients.isEmpty() : content.contains("\"recipients\""));
+        requireHidden(name, content, isData, isEncrypted);
+    }
+
+    private static void requireHidden(String name, String content, boolean isData, boolean isEncrypted) {
         // Compression can hide the marker, so an archive must also have the header.
         boolean isClear = content.contains(SimulatedTables.SECRET)
                 || (isData && !(content.startsWith(AGE_HEADER) && name.endsWith(".age")));
@@ -85,7 +102,22 @@ final class EncryptionChecks {
         if (!NodeKeys.recipientsOf(backup).equals(recipients)) {
             throw new Violation("a manifest names other recipients than its writer has", backup.id());
         }
-        backup.files().forEach(file -> requireRecipients(file.name().value(), recipients));
+        for (BackupFile file : backup.files().toList()) {
+            if (!file.isEmbedded()) {
+                requireRecipients(file.name().value(), recipients);
+            } else if (!Piece.isList(file.name()) && stanzas(file) != recipients.size()) {
+                // ContentChecks decrypts the file with each recipient, so their number shows that it has no other.
+                throw new Violation("a backup has a file for other recipients", file.name());
+            }
+        }
+    }
+
+    private static long stanzas(BackupFile embedded) {
+        return new String(embedded.embedded().orElseThrow(), ISO_8859_1)
+                .lines()
+                .takeWhile(line -> !line.startsWith("--- "))
+                .filter(line -> line.startsWith("-> "))
+                .count();
     }
 
     /** Checks that one file or piece of a backup is encrypted to these recipients, and to no others. */

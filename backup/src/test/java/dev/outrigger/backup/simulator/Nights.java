@@ -110,7 +110,7 @@ record Nights(Choices choices, Simulation simulation, SimulatedActions actions, 
 
     /** Backs up one table until each of its files must have been read again. */
     void playMonth() throws IOException {
-        node.increments = new Increments(LONG_SERIES, node.increments.maxPieceBytes());
+        node.increments = node.increments.withSeriesLength(LONG_SERIES);
         TableName table = node.writer.tables().tables().get(0);
         for (int night = 0; night <= NIGHTS_WITH_CHANGES + SkipChecks.BACKUPS_PER_READING; night++) {
             if (night < NIGHTS_WITH_CHANGES) {

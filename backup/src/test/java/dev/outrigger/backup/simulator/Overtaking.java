@@ -111,7 +111,10 @@ final class Overtaking {
             if (new BackupNames(backup.id()).manifest().equals(file)
                     || backup.files().anyMatch(each -> each.name().equals(file))) {
                 String series = checks.damage().seriesOf(backup).orElseThrow();
-                if (checks.newestOf(series).orElseThrow().id().equals(backup.id()) && choices.oneIn(isList ? 3 : 16)) {
+                boolean readsList =
+                        isList || backup.shards().anyMatch(shard -> shard.file().isEmbedded());
+                if (checks.newestOf(series).orElseThrow().id().equals(backup.id())
+                        && choices.oneIn(readsList ? 3 : 16)) {
                     racesLeft--;
                     overtake(process, series, backup, script);
                 }

@@ -1,7 +1,6 @@
 package dev.outrigger.backup.simulator;
 
 import dev.outrigger.backup.internal.context.RejectedRequestException;
-import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
@@ -10,6 +9,7 @@ import dev.outrigger.backup.internal.format.names.MarkerName;
 import dev.outrigger.backup.internal.repository.BackupMarkers;
 import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.ObjectName;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -83,8 +83,8 @@ class RestoreJob extends SimulatedJob {
     }
 
     void read(Manifest backup, MemoryStore store) throws IOException, RejectedRequestException {
-        for (BackupFile file : backup.files().toList()) {
-            store.stat(file.name());
+        for (ObjectName file : Checks.filesAtLocation(backup)) {
+            store.stat(file);
         }
     }
 

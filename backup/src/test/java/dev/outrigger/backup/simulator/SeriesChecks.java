@@ -72,6 +72,10 @@ final class SeriesChecks {
         if (pieces.stream().anyMatch(piece -> !piece.series().equals(series))) {
             throw new Violation("a backup has pieces of two series", backup.id());
         }
+        // The name of such a piece protects the others if the member file is lost.
+        if (pieces.stream().noneMatch(piece -> piece.writer().equals(backup.id()))) {
+            throw new Violation("a backup has no piece of its own", backup.id());
+        }
         BackupOrigin origin = backup.origin().orElseThrow();
         BackupOrigin other =
                 first.computeIfAbsent(series, any -> backup).origin().orElseThrow();
@@ -100,5 +104,11 @@ final class SeriesChecks {
         coverage.add(Coverage.Event.WITH_AN_ID_USED_AGAIN, backup.id().use() > 1 ? 1 : 0);
         coverage.add(Coverage.Event.LISTED_PIECES, pieces.size());
         coverage.add(Coverage.Event.SHARED_PIECES, shared);
+        coverage.add(
+                Coverage.Event.SHARDS_WITHOUT_A_NEW_PIECE,
+                backup.shards()
+                        .filter(shard -> damage.piecesOf(shard.file().name()).stream()
+                                .noneMatch(piece -> piece.writer().equals(backup.id())))
+                        .count());
     }
 }

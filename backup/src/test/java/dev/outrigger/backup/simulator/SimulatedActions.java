@@ -49,6 +49,7 @@ final class SimulatedActions {
     private final Map<BackupId, SimulatedWriter> writers = new TreeMap<>();
 
     private int names;
+    private int requests;
 
     SimulatedActions(Choices choices, MemoryStore place, Checks checks, Simulation simulation) {
         this.choices = choices;
@@ -279,11 +280,12 @@ final class SimulatedActions {
                 TestRepository.MEMORY,
                 tables,
                 node.newProcess().newToken(),
-                node.clock.instant(),
+                // Time stands still between steps, but no two real requests have the same millisecond.
+                node.clock.instant().plusMillis(++requests),
                 rule,
                 BackupRequest.Requester.OPERATOR);
         checks.series().addRequest(request);
-        BackupJob job = new BackupJob(node, request, simulation);
+        BackupJob job = new BackupJob(node, request, simulation, checks.embedding());
         simulation.attempt(job);
         return job;
     }

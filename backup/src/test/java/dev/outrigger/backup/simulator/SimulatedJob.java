@@ -56,6 +56,11 @@ abstract class SimulatedJob {
             }
 
             @Override
+            public void shardDone() {
+                endShard();
+            }
+
+            @Override
             public void throwIfStopped() {
                 if (canceled) {
                     throw new JobStoppedException(JobStoppedException.Reason.CANCELED);
@@ -71,6 +76,9 @@ abstract class SimulatedJob {
 
     /** Called when an attempt begins a phase. */
     void begin(String phase) {}
+
+    /** Called when an attempt has done a shard. */
+    void endShard() {}
 
     /** Records the end of an attempt. Returns whether another one follows. */
     final boolean continuesAfter(SimulatedProcess process) {

@@ -38,6 +38,7 @@ final class SimulatedMembers implements MemberClient {
     private final Simulation simulation;
     private final SimulatedWriter cluster;
     private final SimulatedNode coordinator;
+    private final EmbeddingChecks embedding;
     private final Map<String, Request> requests = new HashMap<>();
     private Instant now = Instant.EPOCH;
 
@@ -52,10 +53,11 @@ final class SimulatedMembers implements MemberClient {
         }
     }
 
-    SimulatedMembers(Simulation simulation, SimulatedNode coordinator) {
+    SimulatedMembers(Simulation simulation, SimulatedNode coordinator, EmbeddingChecks embedding) {
         this.simulation = simulation;
         this.cluster = coordinator.writer;
         this.coordinator = coordinator;
+        this.embedding = embedding;
     }
 
     @Override
@@ -110,21 +112,38 @@ final class SimulatedMembers implements MemberClient {
                 "write shards " + request.shards() + " of " + request.table() + " in " + request.backup(),
                 Deleter.OF_OTHERS,
                 repository -> {
-                    simulation.active().writesIn(boot);
+                    SimulatedProcess process = simulation.active();
+                    process.writesIn(boot);
+                    embedding.begin(process, new EmbeddingChecks.Readings());
                     List<WrittenShard> written = node.writtenShards(request);
                     AssignedShardBackup backup = new AssignedShardBackup(
                             context,
                             request,
                             boot.retrying(repository, JobControl.NONE),
-                            JobControl.NONE,
+                            control(process),
                             AlreadyWrittenShards.of(written),
                             node.lastLock);
                     try {
                         requests.get(request.id()).result = Optional.of(backup.run(SnapshotSpaceLimit.unlimited()));
                     } finally {
                         written.addAll(0, backup.written());
+                        embedding.addOfMember(
+                                process,
+                                request.table(),
+                                backup.written().stream()
+                                        .map(WrittenShard::entry)
+                                        .toList());
                     }
                 }));
+    }
+
+    private JobControl control(SimulatedProcess process) {
+        return new JobControl() {
+            @Override
+            public void shardDone() {
+                embedding.shardDone(process);
+            }
+        };
     }
 
     /** The tables with the shards that one member leads when it takes a snapshot. */

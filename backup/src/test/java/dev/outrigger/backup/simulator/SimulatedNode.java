@@ -4,6 +4,7 @@ import dev.outrigger.backup.ManualTicker;
 import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
+import dev.outrigger.backup.internal.context.BasePieceMemoryLimit;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.manifest.BackupMarker;
@@ -116,7 +117,12 @@ final class SimulatedNode {
                 new ManualTicker(Duration.ofMillis(600L * names.nextInt(3))),
                 names,
                 // Lists of this size need no file.
-                new PieceSettings((location, rule) -> seriesLength, increments.maxPieceBytes(), Path.of("unused")),
+                new PieceSettings(
+                        (location, rule) -> seriesLength,
+                        increments.maxPieceBytes(),
+                        Path.of("unused"),
+                        BasePieceMemoryLimit::new,
+                        increments.embeddedBytes()),
                 AdminApi::withoutPrefix,
                 in.knownFiles,
                 BackupOwnership.OF_ALL);

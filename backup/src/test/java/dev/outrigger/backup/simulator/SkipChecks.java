@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -94,6 +95,18 @@ final class SkipChecks {
                 });
             }
         };
+    }
+
+    /** Called when the current branch of a process has done a shard. Returns its reading, if it has read one. */
+    Optional<ShardReading> finish(SimulatedProcess process) {
+        Optional<ShardReading> reading = Optional.ofNullable(running.remove(Branch.current(process)));
+        reading.ifPresent(done -> changes.written(process, done));
+        return reading;
+    }
+
+    /** Records the reading of an embedded list when its name first appears. Later documents only repeat the list. */
+    void embedded(ObjectName list, ShardReading reading) {
+        written.putIfAbsent(list, reading);
     }
 
     /**

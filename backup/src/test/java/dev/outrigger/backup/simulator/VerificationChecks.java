@@ -133,7 +133,7 @@ final class VerificationChecks {
         own.hasPassed.add(backup.id());
         List<String> pieces =
                 damage.piecesOf(backup).stream().map(Piece::toString).toList();
-        if (!backup.files().allMatch(file -> own.recent.contains(file.name().value()))
+        if (!Checks.filesAtLocation(backup).stream().allMatch(file -> own.recent.contains(file.value()))
                 || !own.times.keySet().containsAll(pieces)) {
             report("a verification passes a file that it has not read", result.file());
         } else if (!own.recent.containsAll(pieces)) {
