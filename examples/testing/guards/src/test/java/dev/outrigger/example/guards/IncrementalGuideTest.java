@@ -9,6 +9,7 @@ import dev.outrigger.backup.BackupsBuilder;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.http.Permission;
 import dev.outrigger.http.auth.BearerAuth;
+import dev.outrigger.json.JsonReader;
 import dev.outrigger.netty.OpsSidecar;
 import dev.outrigger.testing.NeedsUnix;
 import dev.outrigger.testing.PageCommands;
@@ -16,7 +17,6 @@ import dev.outrigger.testing.PageExample;
 import dev.outrigger.testing.Programs;
 import java.io.IOException;
 import java.net.URLEncoder;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -25,8 +25,9 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the example of the guide to incremental backups, and the commands that recover them, as they are printed. */
 @Tag("documents")
@@ -43,9 +44,16 @@ class IncrementalGuideTest {
     private Path backups;
     private PageCommands recovery;
 
+    /** Where a backup has the piece list and the metadata of the table. */
+    enum Layout {
+        EMBEDDED,
+        FILES
+    }
+
     @BeforeEach
     void createTable() throws IOException {
         Programs.path("zstd");
+        Programs.path("jq");
         table = Files.createDirectories(directory.resolve("data/users"));
         backups = Files.createDirectory(directory.resolve("my backups"));
         byte[] log = new byte[5 << 20];
@@ -56,35 +64,34 @@ class IncrementalGuideTest {
         recovery.set("AT", backups);
     }
 
-    @Test
-    void theCommandsRecoverAShardWhoseFirstBackupIsDeleted() throws Exception {
-        backUpTwice(builder());
+    @ParameterizedTest
+    @EnumSource
+    void theCommandsRecoverAShardWhoseFirstBackupIsDeleted(Layout layout) throws Exception {
+        backUpTwice(builder(), layout);
 
-        recovery.follow(RECOVER);
-        recovery.follow("Without encryption");
-
-        assertRecovered();
+        assertRecovers("Without encryption");
         assertThat(recovery.remaining())
                 .containsExactly("list and show", "verify", "restore", "A full backup", "With encryption");
     }
 
-    @Test
-    void theCommandsRecoverAnEncryptedShard() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void theCommandsRecoverAnEncryptedShard(Layout layout) throws Exception {
         Programs.path("age");
         PageCommands.of("docs/guides/encryption.md", directory).follow("Make the keys");
-        backUpTwice(builder()
-                .signingKey(Files.readAllBytes(directory.resolve("signing.key")))
-                .encryptTo(Files.readString(directory.resolve("recipients.txt"))));
+        backUpTwice(
+                builder()
+                        .signingKey(Files.readAllBytes(directory.resolve("signing.key")))
+                        .encryptTo(Files.readString(directory.resolve("recipients.txt"))),
+                layout);
 
-        recovery.follow(RECOVER);
-        recovery.follow("With encryption");
-
-        assertRecovered();
+        assertRecovers("With encryption");
     }
 
-    @Test
-    void theCommandsNoticeAMissingPiece() throws Exception {
-        backUpTwice(builder());
+    @ParameterizedTest
+    @EnumSource
+    void theCommandsNoticeAMissingPiece(Layout layout) throws Exception {
+        backUpTwice(builder(), layout);
         String piece = pieces().get(1);
         Files.delete(backups.resolve(piece));
 
@@ -98,7 +105,18 @@ class IncrementalGuideTest {
                 .root(backups.toString());
     }
 
-    private void backUpTwice(BackupsBuilder builder) throws Exception {
+    /** Each large file adds two lines to the piece list, and the metadata names each empty directory. */
+    private void lengthenListAndMetadata() throws IOException {
+        for (int i = 0; i < 12; i++) {
+            Files.writeString(table.resolve("segment-" + i), ("segment " + i + "\n").repeat(110_000));
+            Files.createDirectory(table.resolve(i + "-" + "x".repeat(200)));
+        }
+    }
+
+    private void backUpTwice(BackupsBuilder builder, Layout layout) throws Exception {
+        if (layout == Layout.FILES) {
+            lengthenListAndMetadata();
+        }
         try (PageExample example = PageExample.compile(GUIDE, directory.resolve("classes"))) {
             example.call(BackupsBuilder.class, "IncrementalBackups.schedule", builder, backups.toString());
         }
@@ -119,6 +137,9 @@ class IncrementalGuideTest {
             sidecar.close(Duration.ZERO);
         }
         assertThat(backups).isDirectoryNotContaining("glob:**/shard-0-users-monday*");
+        assertThat(ReleaseSample.files(backups))
+                .filteredOn(file -> file.getFileName().toString().matches("(shard-0-)?users-tuesday.*"))
+                .hasSize(layout == Layout.FILES ? 2 : 0);
         assertThat(pieces()).anyMatch(name -> name.contains("~monday~")).anyMatch(name -> name.contains("~tuesday~"));
     }
 
@@ -128,15 +149,21 @@ class IncrementalGuideTest {
     }
 
     private List<String> pieces() throws IOException {
-        try (DirectoryStream<Path> lists = Files.newDirectoryStream(backups, "shard-0-users-tuesday~*.pieces")) {
-            return Files.readAllLines(lists.iterator().next()).stream()
-                    .map(line -> line.substring(0, line.indexOf(' ')))
-                    .toList();
-        }
+        return PieceLists.ofFirstShard(backups, "tuesday");
     }
 
-    private void assertRecovered() {
+    private void assertRecovers(String heading) throws IOException {
+        String listing = "find \"$AT\" -type f -exec cksum {} + | sort";
+        String before = recovery.run(listing);
+
+        recovery.follow(RECOVER);
+        recovery.follow(heading);
+
         assertThat(directory.resolve("shard-0/log")).hasSameBinaryContentAs(table.resolve("log"));
         assertThat(directory.resolve("shard-0/rows")).hasContent("Bob");
+        assertThat(JsonReader.object(Files.readAllBytes(directory.resolve("users.json")))
+                        .string("name"))
+                .isEqualTo("users");
+        assertThat(recovery.run(listing)).as("the location").isEqualTo(before);
     }
 }

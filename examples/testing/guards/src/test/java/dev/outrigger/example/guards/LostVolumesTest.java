@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -252,7 +251,6 @@ class LostVolumesTest {
 
     @Test
     void theAdviceSkipsAllBackupsThatShareACorruptPiece() throws Exception {
-        List<Path> shared = new ArrayList<>();
         run(policy().incremental(10), node -> {
             write("users", "first");
             backUp(node, "good", WITH_RULE);
@@ -260,12 +258,12 @@ class LostVolumesTest {
             backUp(node, "b1", WITH_RULE);
             backUp(node, "b2", WITH_RULE);
         });
-        for (String line : Files.readAllLines(files("shard-0-users-b2.*pieces").get(0))) {
-            if (line.contains("~b1~")) {
-                shared.add(location.resolve(line.substring(0, line.indexOf(' '))));
-            }
-        }
-        Files.write(shared.get(0), new byte[(int) Files.size(shared.get(0))]);
+        Path shared = PieceLists.ofFirstShard(location, "b2").stream()
+                .filter(piece -> piece.contains("~b1~"))
+                .map(location::resolve)
+                .findFirst()
+                .orElseThrow();
+        Files.write(shared, new byte[(int) Files.size(shared)]);
         loseVolume();
 
         assertThat(init(3)).containsPattern("b1 \\([^)]*damaged\\)").contains("To restore good");
