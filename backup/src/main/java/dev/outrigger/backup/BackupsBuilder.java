@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.format.encryption.KeyFile;
 import dev.outrigger.backup.internal.format.encryption.ParsedRecipients;
 import dev.outrigger.backup.internal.format.encryption.ReloadingIdentities;
 import dev.outrigger.backup.internal.format.manifest.HostProduct;
+import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.job.queue.JobType;
@@ -115,6 +116,7 @@ public final class BackupsBuilder {
     boolean startedEmpty;
     InstantSource clock = InstantSource.system();
     LongSupplier nanoTime = System::nanoTime;
+    int embeddedBytes = ManifestCodec.MAX_EMBEDDED_BYTES;
     Duration retryFor = OutageTracker.MAX_DURATION;
 
     BackupsBuilder(String nodeId, HostProduct product, BackupSource source, RestoreTarget target, Path state) {
@@ -691,6 +693,12 @@ public final class BackupsBuilder {
     /** Replaces how long a job repeats a failed request in place, for tests. */
     BackupsBuilder retryFor(Duration newRetryFor) {
         retryFor = newRetryFor;
+        return this;
+    }
+
+    /** Leaves a manifest no room for embedded files, for tests of what happens beyond that budget. */
+    BackupsBuilder withoutEmbedding() {
+        embeddedBytes = 0;
         return this;
     }
 

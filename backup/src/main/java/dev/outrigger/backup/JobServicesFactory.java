@@ -3,6 +3,7 @@ package dev.outrigger.backup;
 import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
+import dev.outrigger.backup.internal.context.BasePieceMemoryLimit;
 import dev.outrigger.backup.internal.context.OutageTracker;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.RestoreContext;
@@ -216,7 +217,9 @@ final class JobServicesFactory {
                 new PieceSettings(
                         settings.policies::seriesLength,
                         PieceSettings.MAX_PIECE_BYTES,
-                        settings.stateDirectory.resolve(JobStateStores.PARTS)),
+                        settings.stateDirectory.resolve(JobStateStores.PARTS),
+                        BasePieceMemoryLimit::new,
+                        settings.embeddedBytes),
                 adminApi,
                 new KnownFiles(
                         Optional.of(JobStateStores.knownFiles(settings.stateDirectory)), settings.policies::schedule),

@@ -5,6 +5,7 @@ import static dev.outrigger.backup.TestNode.awaitResponse;
 import static dev.outrigger.backup.TestNode.backupRequest;
 import static dev.outrigger.backup.TestNode.jobIdOf;
 import static dev.outrigger.backup.TestNode.json;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,9 +18,11 @@ import dev.outrigger.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +37,8 @@ class AddedBytesTest {
     private static final String BODY = "{\"location\":\"" + TEST_LOCATION + "\"}";
     private static final String LABEL = "{location=\"" + TEST_LOCATION + "\"} ";
     private static final String PIECE_BYTES = "outrigger_backup_piece_bytes ";
+
+    private static final Pattern EMBEDDED = Pattern.compile("\"content\":\"([^\"]*)\"");
 
     private TestNode node;
 
@@ -93,11 +98,20 @@ class AddedBytesTest {
     }
 
     /** Returns the size of the lists and the metadata of the tables. */
+    /** Counts the embedded files too. */
     private long fileBytes() throws IOException {
-        return objects(node.store()).stream()
-                .filter(object -> object.name().value().matches("shard-.*|(orders|users)-.*"))
-                .mapToLong(StoredObject::bytes)
-                .sum();
+        long bytes = 0;
+        for (StoredObject object : objects(node.store())) {
+            if (object.name().value().matches("shard-.*|(orders|users)-.*")) {
+                bytes += object.bytes();
+            }
+            byte[] content = node.store().read(object.name(), Integer.MAX_VALUE).orElseThrow();
+            bytes += EMBEDDED.matcher(new String(content, UTF_8))
+                    .results()
+                    .mapToLong(found -> Base64.getDecoder().decode(found.group(1)).length)
+                    .sum();
+        }
+        return bytes;
     }
 
     @Test

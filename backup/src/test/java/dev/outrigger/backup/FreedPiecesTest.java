@@ -38,6 +38,7 @@ class FreedPiecesTest {
         node = new TestNode(
                 directory,
                 builder -> builder.writer(writer)
+                        .withoutEmbedding()
                         .policy(BackupPolicy.at(TEST_LOCATION).keepLast(1).incremental(2)));
         node.tables.remove(new TableName("users"));
         node.tables.put("orders", Map.of("0/data/log", "a line\n".repeat(160_000)));

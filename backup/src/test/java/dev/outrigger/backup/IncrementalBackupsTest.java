@@ -232,7 +232,7 @@ class IncrementalBackupsTest {
 
     @Test
     void aDamagedListCostsOnlyItsBackup() throws Exception {
-        start(builder -> builder);
+        start(BackupsBuilder::withoutEmbedding);
         backUp("b1");
         backUp("b2");
         node.store()
@@ -246,7 +246,7 @@ class IncrementalBackupsTest {
     /** The remedies for a full location. */
     @Test
     void backupsAreDeletedAfterTheirListsOrAllPiecesOfTheirSeriesWereRemovedByHand() throws Exception {
-        start(builder -> builder);
+        start(BackupsBuilder::withoutEmbedding);
         String series = backUp("b1").series().orElseThrow().value();
         List<Manifest> later = List.of(backUp("b2"), backUp("b3"), backUp("b4"));
 

@@ -99,6 +99,15 @@ class PieceRequestsTest {
     }
 
     @Test
+    void aBackupWarnsIfTheClassOfItsPiecesNeedsARestore() throws Exception {
+        start(settings -> settings.storageClass("DEEP_ARCHIVE"));
+        at.addLargeTable();
+
+        assertThat(at.post("/backup", at.request("b1", ",\"rule\":\"default\"")))
+                .contains("\"status\":\"completed\"", "each incremental backup stores all data again");
+    }
+
+    @Test
     void eachPieceThatMayBeArchivedIsAskedFor() throws Exception {
         start(settings -> settings.storageClass("INTELLIGENT_TIERING"));
         at.addLargeTable();
@@ -106,7 +115,7 @@ class PieceRequestsTest {
         List<String> large = largePieces();
         s3.setHeader(large.subList(0, 1), "x-amz-archive-status", "ARCHIVE_ACCESS");
 
-        assertThat(piecesOf(during(() -> backUp("b2")), "HeadObject")).containsExactlyInAnyOrderElementsOf(large);
+        assertThat(earlierPiecesAskedFor("b2")).containsExactlyInAnyOrderElementsOf(large);
         assertThat(largePieces()).hasSize(large.size() + 1);
     }
 
@@ -118,7 +127,7 @@ class PieceRequestsTest {
         List<String> large = largePieces();
         s3.setHeader(large.subList(1, 2), "ETag", "\"other\"");
 
-        assertThat(piecesOf(during(() -> backUp("b2")), "HeadObject")).containsExactly(large.get(1));
+        assertThat(earlierPiecesAskedFor("b2")).containsExactly(large.get(1));
         assertThat(largePieces()).hasSize(large.size() + 1);
     }
 
@@ -131,7 +140,7 @@ class PieceRequestsTest {
         backUp("b1");
         List<String> large = largePieces();
 
-        assertThat(piecesOf(during(() -> backUp("b2")), "HeadObject")).containsAll(large);
+        assertThat(earlierPiecesAskedFor("b2")).containsAll(large);
         assertThat(largePieces()).isEqualTo(large);
         assertThat(at.restore("b2", "")).startsWith("202");
     }
@@ -257,6 +266,12 @@ class PieceRequestsTest {
         await().until(() -> TestNode.json(at.node.get("/jobs")).objects("jobs").stream()
                 .filter(job -> !job.string("type").equals("schedule"))
                 .noneMatch(job -> job.string("state").matches("running|pending")));
+    }
+
+    private List<String> earlierPiecesAskedFor(String backup) {
+        return piecesOf(during(() -> backUp(backup)), "HeadObject").stream()
+                .filter(key -> !key.contains("~" + backup + "~"))
+                .toList();
     }
 
     private List<String> pieces() {

@@ -32,7 +32,7 @@ class RecordedDamageTest {
     void makeTwoBackups(@TempDir Path directory) throws IOException {
         node = new TestNode(
                         directory,
-                        builder -> builder.policy(BackupPolicy.at(TEST_LOCATION)
+                        builder -> builder.withoutEmbedding().policy(BackupPolicy.at(TEST_LOCATION)
                                 .incremental(5)
                                 .backupEvery(Duration.ofDays(1), Duration.ZERO)))
                 .start();

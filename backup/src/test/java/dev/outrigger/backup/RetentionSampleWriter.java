@@ -210,7 +210,7 @@ final class RetentionSampleWriter {
     }
 
     static void startVerifying(ConfiguredNode host) throws Exception {
-        host.start(builder ->
-                builder.policy(BackupPolicy.at(TEST_LOCATION).incremental(3).verifyEvery(Duration.ofDays(1))));
+        host.start(builder -> builder.withoutEmbedding()
+                .policy(BackupPolicy.at(TEST_LOCATION).incremental(3).verifyEvery(Duration.ofDays(1))));
     }
 }

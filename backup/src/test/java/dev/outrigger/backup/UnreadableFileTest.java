@@ -39,7 +39,7 @@ class UnreadableFileTest {
     private Operator operator;
 
     private void start(BackupPolicy policy) throws IOException {
-        node = new TestNode(directory, builder -> builder.policy(policy)).start();
+        node = new TestNode(directory, builder -> builder.withoutEmbedding().policy(policy)).start();
         node.tables.allowTestRestores();
         node.tables.put("users", Map.of("0/large", Operator.LARGE));
         operator = new Operator(node, TEST_LOCATION);

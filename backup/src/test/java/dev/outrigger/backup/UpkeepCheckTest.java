@@ -4,7 +4,6 @@ import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.store.Diagnosis;
 import dev.outrigger.backup.internal.store.MemoryStore;
 import dev.outrigger.backup.internal.store.MemoryStore.Operation;
@@ -279,7 +278,7 @@ class UpkeepCheckTest {
     void theBackupOfAnUnknownJobEndsItsSeriesWithAWarningAndFailsNoCheck() throws Exception {
         start(POLICY.incremental(5));
         operator.backUp("b1");
-        node.store().setHook(StoreHooks.failing(Operation.COMMIT, "-b2.pieces"));
+        node.store().setHook(StoreHooks.failing(Operation.PUT_IF_ABSENT, "b2-cluster-metadata.json"));
         operator.run("/backup?wait=0", TestNode.backupRequest("b2", "\"rule\":\"default\""));
         loseStateDirectory();
 
@@ -302,7 +301,7 @@ class UpkeepCheckTest {
     void anUnfinishedBackupOfAKnownJobDoesNotEndItsSeries() throws Exception {
         start(POLICY.incremental(5));
         operator.backUp("b1");
-        node.store().setHook(StoreHooks.failing(Operation.COMMIT, "-b2.pieces"));
+        node.store().setHook(StoreHooks.failing(Operation.PUT_IF_ABSENT, "b2-cluster-metadata.json"));
         operator.run("/backup?wait=0", TestNode.backupRequest("b2", "\"rule\":\"default\""));
 
         operator.backUp("b3");
@@ -322,7 +321,7 @@ class UpkeepCheckTest {
     void anotherNodeCountsAsGoneADayAfterItsLastPiece() throws Exception {
         start(POLICY.incremental(5));
         TestLocation other = new TestLocation(directory.resolve("other"));
-        other.pieces = new PieceSettings((at, rule) -> 5, 2_048, directory.resolve("spool"));
+        other.pieces = TestPieces.withoutEmbedding(5, directory);
         MemoryStore slow = node.store().newClient();
         slow.setHook(new MemoryStore.Hook() {
             private Duration delay = DAY.multipliedBy(2);

@@ -36,6 +36,9 @@ final class PreCommitFileCheck {
             + " incremental backup stores all data again. Set s3-storage-class to a class that needs no restore before"
             + " reading, such as STANDARD_IA.";
 
+    /** A bucket gets smaller pieces in its default class. */
+    private static final int MIN_ARCHIVED_BYTES = 128 << 10;
+
     private final AttemptContext attempt;
     private final BackupRepository repository;
 
@@ -113,30 +116,34 @@ final class PreCommitFileCheck {
         if (!areListsRead || areAllLocked()) {
             requireUnchanged(lists, lookUp(lists));
         }
-        if (areAllLocked()) {
+        if (areAllLocked()) { // In place of an embedded list, the last piece that was written for it has the date.
             dates.addAll(repository
                     .requests()
                     .map(
                             embedded,
                             (ManifestShard shard) ->
-                                    pieces.protection(lastOwnPiece(shard)).flatMap(Protection::lockedUntil)));
+                                    pieces.protection(ownPieces(shard).getLast()).flatMap(Protection::lockedUntil)));
         }
         return true;
     }
 
-    /** Returns the piece that stands in for an embedded list when the store is asked how it keeps the files of a shard. */
-    private Piece lastOwnPiece(ManifestShard shard) throws IOException {
+    /** Returns the pieces of an embedded list that this backup has written. */
+    private List<Piece> ownPieces(ManifestShard shard) throws IOException {
         return PieceListReader.piecesOf(shard, shard.file().embedded().orElseThrow()).stream()
                 .filter(piece -> piece.name().writer().equals(attempt.request().id()))
-                .toList()
-                .getLast();
+                .toList();
     }
 
+    /** Asks for one large piece, since an embedded list cannot show the storage class. */
     private boolean isArchived(PieceStore pieces, List<ManifestShard> embedded) throws IOException {
-        return !embedded.isEmpty()
-                && pieces.status(lastOwnPiece(embedded.getFirst()))
-                        .filter(ObjectStatus::archived)
-                        .isPresent();
+        for (ManifestShard shard : embedded) {
+            for (Piece piece : ownPieces(shard)) {
+                if (piece.bytes() >= MIN_ARCHIVED_BYTES) {
+                    return pieces.status(piece).filter(ObjectStatus::archived).isPresent();
+                }
+            }
+        }
+        return false;
     }
 
     private boolean haveTheirPieces(SeriesId series, List<ManifestShard> shards, PieceListing listing)

@@ -105,8 +105,8 @@ class ManifestCodecTest {
                 Stream.of(
                         new Malformed(
                                 "\"min_reader_version\":1",
-                                "\"min_reader_version\":3",
-                                "Backup b1 was made by a later version of Outrigger, in format 3. This version reads formats up to 2."),
+                                "\"min_reader_version\":4",
+                                "Backup b1 was made by a later version of Outrigger, in format 4. This version reads formats up to 3."),
                         new Malformed("\"min_reader_version\":1,", "", "min_reader_version: missing"),
                         new Malformed("\"backup_id\":\"b1\"", "\"backup_id\":\"b2\"", "it names another backup"),
                         new Malformed("\"sequence\":3,", "", "sequence: missing"),
@@ -146,7 +146,7 @@ class ManifestCodecTest {
     @Test
     void aDocumentThatIsTooLargeIsRefused() {
         byte[] large = (SampleDocuments.MANIFEST + " ".repeat(ManifestCodec.MAX_BYTES)).getBytes(UTF_8);
-        assertRefused(CODEC, large, "more than the limit of 16777216");
+        assertRefused(CODEC, large, "more than the limit of " + ManifestCodec.MAX_BYTES);
     }
 
     @Test

@@ -12,11 +12,13 @@ import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
+import dev.outrigger.backup.internal.context.BasePieceMemoryLimit;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
+import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.manifest.TableStatus;
@@ -79,6 +81,8 @@ final class ClusterBackupFixture {
     /** The backup is incremental if it has a rule. */
     Optional<RuleName> rule = Optional.empty();
 
+    int embeddedBytes = ManifestCodec.MAX_EMBEDDED_BYTES;
+
     /** Changes the source of each member. */
     UnaryOperator<BackupSource> sources = source -> source;
 
@@ -100,7 +104,7 @@ final class ClusterBackupFixture {
                 InstantSource.system(),
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
-                new PieceSettings((location, rule) -> 5, PieceSettings.MAX_PIECE_BYTES, Path.of("unused")),
+                new PieceSettings((location, rule) -> 5, PieceSettings.MAX_PIECE_BYTES, Path.of("unused"), BasePieceMemoryLimit::new, embeddedBytes),
                 AdminApi::withoutPrefix,
                 new KnownFiles(),
                 BackupOwnership.OF_ALL);

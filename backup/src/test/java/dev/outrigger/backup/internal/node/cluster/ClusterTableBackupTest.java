@@ -16,6 +16,7 @@ import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.SnapshotSpaceLimit;
 import dev.outrigger.backup.internal.format.encryption.Recipients;
+import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.names.PieceGroupId;
@@ -40,6 +41,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A backup of a table whose shards are led by several members, with deaths, delays and changes of the leader. */
 @Tag("integration")
@@ -157,9 +160,27 @@ class ClusterTableBackupTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0, 0", "1500, 1, 5", "100000, 6, 6"})
+    void theMembersTogetherKeepToTheBudgetOfEmbeddedFiles(int budget, int least, int most) throws Exception {
+        ClusterBackupFixture fixture = new ClusterBackupFixture();
+        fixture.rule = Optional.of(new RuleName("default"));
+        fixture.embeddedBytes = budget;
+
+        fixture.coordinator(FaultInjector.none()).run();
+
+        List<BackupFile> files = fixture.backup.manifest().orElseThrow().files().toList();
+        assertThat(files).filteredOn(BackupFile::isEmbedded).hasSizeBetween(least, most);
+        assertThat(files.stream().mapToLong(BackupFile::embeddedBytes).sum()).isLessThanOrEqualTo(budget);
+        for (BackupFile file : files) {
+            assertThat(fixture.sharedStore.stat(file.name()).isEmpty()).isEqualTo(file.isEmbedded());
+        }
+    }
+
     @Test
     void aMemberWritesAFinishedShardAgainIfItHasLostAPiece() throws Exception {
         ClusterBackupFixture fixture = new ClusterBackupFixture();
+        fixture.embeddedBytes = 0;
         fixture.rule = Optional.of(new RuleName("default"));
         MemoryStore failing = fixture.sharedStore.newClient();
         failing.setHook(new MemoryStore.Hook() {

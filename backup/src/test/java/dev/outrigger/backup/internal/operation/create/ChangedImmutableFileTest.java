@@ -61,6 +61,7 @@ class ChangedImmutableFileTest {
     void aNewSeriesComparesAndTheRecordPrecedesTheListAndTheManifest() throws Exception {
         a.rot();
         node.seriesLength = 1;
+        node.embeddedBytes = 0;
         List<String> written = new ArrayList<>();
         node.hook = new MemoryStore.Hook() {
             @Override

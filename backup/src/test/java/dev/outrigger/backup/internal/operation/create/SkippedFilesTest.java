@@ -193,6 +193,7 @@ class SkippedFilesTest {
 
     @Test
     void aBaseWhoseListIsGoneLendsNoLines() throws Exception {
+        node.embeddedBytes = 0;
         node.backUp();
         node.store.delete(node.shards().get(0).file().name());
         assertThat(node.backUp()).contains("a", "b");

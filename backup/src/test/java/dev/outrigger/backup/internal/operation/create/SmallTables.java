@@ -6,6 +6,7 @@ import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.context.AdminApi;
 import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.BackupOwnership;
+import dev.outrigger.backup.internal.context.BasePieceMemoryLimit;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.ParallelCalls;
 import dev.outrigger.backup.internal.context.PieceSettings;
@@ -110,7 +111,11 @@ final class SmallTables implements BackupSource {
                 new ManualTicker(Duration.ZERO),
                 new Random(1),
                 new PieceSettings(
-                        (at, rule) -> isIncremental ? 10 : 0, PieceSettings.MAX_PIECE_BYTES, Path.of("unused")),
+                        (at, rule) -> isIncremental ? 10 : 0,
+                        PieceSettings.MAX_PIECE_BYTES,
+                        Path.of("unused"),
+                        BasePieceMemoryLimit::new,
+                        0),
                 AdminApi::withoutPrefix,
                 new KnownFiles(),
                 BackupOwnership.OF_ALL);

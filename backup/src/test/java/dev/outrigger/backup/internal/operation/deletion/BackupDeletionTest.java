@@ -308,7 +308,7 @@ class BackupDeletionTest {
         return List.of(
                 new byte[0],
                 "{".getBytes(UTF_8),
-                "{\"min_reader_version\":3}".getBytes(UTF_8),
+                "{\"min_reader_version\":4}".getBytes(UTF_8),
                 "{\"backup_id\":\"new\",\"min_reader_version\":1}".getBytes(UTF_8));
     }
 

@@ -195,11 +195,11 @@ class RestorePlannerTest {
 
     @Test
     void aBackupOfANewerVersionIsRejected() throws Exception {
-        edit("\"min_reader_version\":1", "\"min_reader_version\":3");
+        edit("\"min_reader_version\":1", "\"min_reader_version\":4");
         assertRefused(
                 overwrite(),
                 Reason.UNUSABLE,
-                "Backup b1 was made by a later version of Outrigger, in format 3. This version reads formats up to 2."
+                "Backup b1 was made by a later version of Outrigger, in format 4. This version reads formats up to 3."
                         + " Upgrade to the version that has made the backup.");
     }
 

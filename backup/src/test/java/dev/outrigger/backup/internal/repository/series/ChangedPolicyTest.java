@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.TestPieces;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
@@ -22,7 +23,7 @@ class ChangedPolicyTest {
     @ValueSource(booleans = {false, true})
     void theNextAttemptFollowsTheNewPolicy(boolean wasIncremental, @TempDir Path directory) throws Exception {
         TestLocation location = new TestLocation(directory);
-        PieceSettings incremental = new PieceSettings((at, rule) -> 5, 2_048, directory.resolve("spool"));
+        PieceSettings incremental = TestPieces.withoutEmbedding(5, directory);
         location.pieces = wasIncremental ? incremental : PieceSettings.NONE;
         String last = "COMMIT shard-0-empty-b1" + (wasIncremental ? ".pieces" : ".tar.zst");
         location.crashAfter(last, "node-1", "b1", "users", "empty");
@@ -40,7 +41,7 @@ class ChangedPolicyTest {
     @Test
     void theLogNamesTheSignatureIfANewKeyEndsASeries(@TempDir Path directory) throws Exception {
         TestLocation location = new TestLocation(directory, ManifestSigner.with(SigningKey.of(new byte[16])));
-        location.pieces = new PieceSettings((at, rule) -> 5, 2_048, directory.resolve("spool"));
+        location.pieces = TestPieces.withoutEmbedding(5, directory);
         location.backup("b1");
         TestLocation changed =
                 location.withKey(ManifestSigner.with(SigningKey.of("the key of the next year".getBytes(UTF_8))));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.PlainNames;
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.TestPieces;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.format.manifest.LineageStamp;
@@ -62,7 +63,7 @@ class SeriesTest {
     @BeforeEach
     void open(@TempDir Path directory) throws IOException {
         location = new TestLocation(directory);
-        location.pieces = new PieceSettings((at, rule) -> 5, 2_048, directory.resolve("spool"));
+        location.pieces = TestPieces.withoutEmbedding(5, directory);
         location.tables.put("users", Map.of("0/data", CONTENT));
     }
 

@@ -9,8 +9,8 @@ import dev.outrigger.backup.PlainNames;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestKey;
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.TestPieces;
 import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.encryption.Identities;
@@ -62,7 +62,7 @@ class SinglePiecesTest {
     @BeforeEach
     void open(@TempDir Path directory) throws IOException {
         location = new TestLocation(directory);
-        location.pieces = new PieceSettings((at, rule) -> 100, 2_048, directory.resolve("spool"));
+        location.pieces = TestPieces.withoutEmbedding(100, directory);
         for (int file = 0; file < 4; file++) {
             replace(file, "first");
         }
