@@ -2,11 +2,10 @@ package dev.outrigger.internal.health;
 
 import dev.outrigger.shard.ShardStatus;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Remembers from poll to poll when each recovery has last advanced. Only a new maximum of {@code done} is progress. A shard that has not begun
@@ -18,9 +17,7 @@ final class RecoveryTracker {
 
     private final PauseAwareClock clock;
 
-    /** By the id of the shard. */
-    private Map<Integer, Maximum> maxima = Map.of();
-
+    private Maxima maxima = new Maxima(0);
     private long lastProgressAt;
 
     RecoveryTracker(PauseAwareClock clock) {
@@ -28,65 +25,117 @@ final class RecoveryTracker {
         this.lastProgressAt = clock.activeNanos();
     }
 
-    private record Maximum(long done, long reachedAt) {}
+    /** The highest progress of shards and when they reached it, by ascending id. A map would need three objects for each shard. */
+    private static final class Maxima {
 
-    private record Recovering(String name, ShardFacts facts, Maximum maximum) {}
+        private int[] ids;
+        private long[] done;
+        private long[] reachedAt;
+        private int size;
 
-    /** Receives the shards of one poll. A poll that fails changes nothing. */
+        Maxima(int capacity) {
+            ids = new int[capacity];
+            done = new long[capacity];
+            reachedAt = new long[capacity];
+        }
+
+        void add(int id, long newDone, long newReachedAt) {
+            if (size == ids.length) {
+                int more = size + size / 2 + 1;
+                ids = Arrays.copyOf(ids, more);
+                done = Arrays.copyOf(done, more);
+                reachedAt = Arrays.copyOf(reachedAt, more);
+            }
+            ids[size] = id;
+            done[size] = newDone;
+            reachedAt[size] = newReachedAt;
+            size++;
+        }
+    }
+
+    /** The first shard of a group that has made no progress for the longest time. */
+    private static final class Slowest {
+
+        private String name = "";
+
+        /** Negative while the group is empty. */
+        private long stalledNanos = -1;
+
+        void offer(int id, String shardName, long nanos) {
+            if (nanos > stalledNanos) {
+                name = ShardCounter.shownName(id, shardName);
+                stalledNanos = nanos;
+            }
+        }
+    }
+
+    /** Receives the shards of one poll, by ascending id. A poll that fails changes nothing. */
     final class Poll {
 
         private final long now = clock.activeNanos();
-        private final Map<Integer, Maximum> next = new HashMap<>();
-        private final List<Recovering> recovering = new ArrayList<>();
+        private final Maxima last = maxima;
+        private final Maxima next = new Maxima(last.size);
+        private final Slowest ofBegun = new Slowest();
+        private final Slowest ofWaiting = new Slowest();
+        private final List<String> firstBegun = new ArrayList<>();
+        private final List<String> firstWaiting = new ArrayList<>();
+
+        /** The first of the last maxima whose id has not been passed. */
+        private int position;
+
+        private int recovering;
         private boolean progress;
 
         void shard(int id, String name, ShardStatus status, ShardFacts facts) {
-            Maximum maximum = maxima.isEmpty() ? null : maxima.get(id);
+            while (position < last.size && last.ids[position] < id) {
+                position++;
+            }
+            boolean known = position < last.size && last.ids[position] == id;
             if (facts.isRecovering()) {
-                if (maximum == null || facts.done() > maximum.done()) {
-                    maximum = new Maximum(facts.done(), now);
-                    progress |= facts.done() > 0;
-                }
-                next.put(id, maximum);
-                recovering.add(new Recovering(ShardCounter.shownName(id, name), facts, maximum));
-            } else if (maximum != null && status == ShardStatus.UNAVAILABLE) {
-                next.put(id, maximum); // The recovery has failed, and may start over.
+                boolean isMaximum = !known || facts.done() > last.done[position];
+                long done = isMaximum ? facts.done() : last.done[position];
+                long reachedAt = isMaximum ? now : last.reachedAt[position];
+                progress |= isMaximum && done > 0;
+                next.add(id, done, reachedAt);
+                (done > 0 ? ofBegun : ofWaiting).offer(id, name, now - reachedAt);
+                count(id, name, facts);
+            } else if (known && status == ShardStatus.UNAVAILABLE) {
+                // The recovery has failed, and may start over.
+                next.add(id, last.done[position], last.reachedAt[position]);
             } else {
-                progress |= maximum != null;
+                progress |= known;
+            }
+        }
+
+        private void count(int id, String name, ShardFacts facts) {
+            recovering++;
+            List<String> first = facts.done() > 0 ? firstBegun : firstWaiting;
+            if (first.size() < ShardsAtFault.MAX_NAMED) {
+                first.add(describe(ShardCounter.shownName(id, name), facts));
             }
         }
 
         ShardRecovery complete() {
             maxima = next;
             lastProgressAt = progress ? now : lastProgressAt;
-            if (recovering.isEmpty()) {
+            if (recovering == 0) {
                 return ShardRecovery.NONE;
             }
-            Recovering longest = recovering.get(0);
-            for (Recovering shard : recovering) {
-                longest = stalledNanos(shard) > stalledNanos(longest) ? shard : longest;
-            }
-            List<String> first = recovering.stream()
-                    .sorted(Comparator.comparing(shard -> shard.facts().done() == 0))
+            ofWaiting.stalledNanos = Math.min(ofWaiting.stalledNanos, now - lastProgressAt);
+            Slowest slowest = ofWaiting.stalledNanos > ofBegun.stalledNanos ? ofWaiting : ofBegun;
+            List<String> first = Stream.concat(firstBegun.stream(), firstWaiting.stream())
                     .limit(ShardsAtFault.MAX_NAMED)
-                    .map(RecoveryTracker::describe)
                     .toList();
             return new ShardRecovery(
-                    recovering.size(), first, TimeUnit.NANOSECONDS.toSeconds(stalledNanos(longest)), longest.name());
-        }
-
-        private long stalledNanos(Recovering shard) {
-            long own = now - shard.maximum().reachedAt();
-            return shard.maximum().done() == 0 ? Math.min(own, now - lastProgressAt) : own;
+                    recovering, first, TimeUnit.NANOSECONDS.toSeconds(slowest.stalledNanos), slowest.name);
         }
     }
 
     /** Never says 100%, since the shard is still recovering, and its total may be an estimate. */
-    private static String describe(Recovering shard) {
-        ShardFacts facts = shard.facts();
+    private static String describe(String name, ShardFacts facts) {
         String progress = facts.total() == 0
                 ? facts.done() + " done"
                 : Math.min(99, (long) (100.0 * facts.done() / facts.total())) + "%";
-        return shard.name() + " (" + progress + ")";
+        return name + " (" + progress + ")";
     }
 }
