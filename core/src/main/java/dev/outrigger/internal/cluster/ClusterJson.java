@@ -203,7 +203,11 @@ final class ClusterJson {
                                 + " although its data is unavailable while it is down. A node that has"
                                 + " singleNode(false), or reports a remote replica or a movable shard, never counts as"
                                 + " the only one.")
-                .optional("shard_names", shardNamesSchema(), "The names of the shards in risks, by id.")
+                .optional(
+                        "shard_names",
+                        shardNamesSchema(),
+                        "The names of the first " + RestartSafety.MAX_NAMES_PER_RISK
+                                + " shards of each risk, by id. /health has the names of all shards.")
                 .field(
                         "recovered_percent",
                         JsonSchema.number(),

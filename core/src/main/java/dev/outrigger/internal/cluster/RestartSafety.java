@@ -12,7 +12,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -33,7 +32,7 @@ import java.util.stream.Stream;
  * @param noReadyMember movable shards, unless another member is known to be ready for them
  * @param onlyCopies how many shards would be lost if this node left without handing them over: the single replicas, and the stopped
  *     replicas without an in-sync replica elsewhere. Movable shards do not count
- * @param names the names of these shards by id, as far as they have names
+ * @param names the names of the first {@value #MAX_NAMES_PER_RISK} shards of each risk by id, as far as they have names
  * @param recoveredPercent the percentage of in-sync replicas among all replicas on this node, rounded down to one
  *     decimal, and below 100 until the node has first been ready; if there are none, 0 until then, and 100 afterwards
  * @param hasRemoteReplica whether the host reports a replica on another node, in whatever state, or a shard that can move there
@@ -51,6 +50,9 @@ public record RestartSafety(
         boolean hasRemoteReplica,
         boolean incomplete) {
 
+    /** All shards of a node can have one risk, and their names would then take megabytes in each answer. */
+    static final int MAX_NAMES_PER_RISK = 1_000;
+
     /** Stands in for the result while the engine is closed. None of its replicas is in sync then. */
     static final RestartSafety UNREAD =
             new RestartSafety(List.of(), List.of(), List.of(), List.of(), List.of(), 0, Map.of(), 0, false, false);
@@ -59,11 +61,11 @@ public record RestartSafety(
      * @throws IllegalArgumentException if the percentage is not from 0 to 100
      */
     public RestartSafety {
-        quorumLoss = sorted(quorumLoss);
-        offline = sorted(offline);
-        belowMinInSync = sorted(belowMinInSync);
-        singleReplica = sorted(singleReplica);
-        noReadyMember = sorted(noReadyMember);
+        quorumLoss = SortedIds.of(quorumLoss);
+        offline = SortedIds.of(offline);
+        belowMinInSync = SortedIds.of(belowMinInSync);
+        singleReplica = SortedIds.of(singleReplica);
+        noReadyMember = SortedIds.of(noReadyMember);
         names = Collections.unmodifiableMap(new TreeMap<>(names));
         if (!(recoveredPercent >= 0 && recoveredPercent <= 100)) {
             throw new IllegalArgumentException("recoveredPercent: " + recoveredPercent + " (expected: 0 to 100)");
@@ -112,10 +114,6 @@ public record RestartSafety(
                 }
             }
         };
-    }
-
-    private static List<Integer> sorted(List<Integer> ids) {
-        return List.copyOf(new TreeSet<>(ids));
     }
 
     /**

@@ -9,8 +9,6 @@ import dev.outrigger.shard.ReplicaLocation;
 import dev.outrigger.shard.ReplicaRole;
 import dev.outrigger.shard.ReplicaState;
 import dev.outrigger.shard.ReplicaVisitor;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -19,15 +17,14 @@ import org.jspecify.annotations.Nullable;
 /** Determines the risks of all shards without allocating memory per replica. For one visit by one thread. */
 final class RestartSafetyVisitor implements ReplicaVisitor, NamedShardListener {
 
-    private final List<Integer> quorumLoss = new ArrayList<>();
-    private final List<Integer> offline = new ArrayList<>();
-    private final List<Integer> belowMinInSync = new ArrayList<>();
-    private final List<Integer> singleReplica = new ArrayList<>();
-    private final List<Integer> noReadyMember = new ArrayList<>();
+    private final Ids quorumLoss = new Ids();
+    private final Ids offline = new Ids();
+    private final Ids belowMinInSync = new Ids();
+    private final Ids singleReplica = new Ids();
+    private final Ids noReadyMember = new Ids();
     private final Map<Integer, String> names = new TreeMap<>();
     private final ReportFlaws flaws;
-    private final IntStream.Builder ids = IntStream.builder();
-    private long entries;
+    private final Ids ids = new Ids();
     private boolean disordered;
     private long localReplicas;
     private long localInSync;
@@ -55,6 +52,23 @@ final class RestartSafetyVisitor implements ReplicaVisitor, NamedShardListener {
 
     RestartSafetyVisitor(ReportFlaws flaws) {
         this.flaws = flaws;
+    }
+
+    /** Collects ids without an object for each. */
+    private static final class Ids {
+
+        private final IntStream.Builder added = IntStream.builder();
+        private int count;
+
+        void add(int id) {
+            added.add(id);
+            count++;
+        }
+
+        /** Called once. */
+        SortedIds sorted() {
+            return new SortedIds(added.build().toArray());
+        }
     }
 
     @Override
@@ -101,19 +115,19 @@ final class RestartSafetyVisitor implements ReplicaVisitor, NamedShardListener {
      */
     RestartSafety result(boolean wasReady) {
         finishShard();
-        if (disordered && ids.build().distinct().count() < entries) {
+        if (disordered && ids.sorted().size() < ids.count) {
             markIncomplete("an id that is repeated, so that each entry may have only some of the replicas");
         }
         return new RestartSafety(
-                quorumLoss,
-                offline,
-                belowMinInSync,
-                singleReplica,
-                noReadyMember,
+                quorumLoss.sorted(),
+                offline.sorted(),
+                belowMinInSync.sorted(),
+                singleReplica.sorted(),
+                noReadyMember.sorted(),
                 onlyCopies,
                 names,
                 recoveredPercent(wasReady && !incomplete),
-                hasRemoteReplica || !noReadyMember.isEmpty(),
+                hasRemoteReplica || noReadyMember.count > 0,
                 incomplete);
     }
 
@@ -135,7 +149,6 @@ final class RestartSafetyVisitor implements ReplicaVisitor, NamedShardListener {
     private void startShard(int newId, String newName, int newMinInSync) {
         hasShard = true;
         ids.add(newId);
-        entries++;
         id = newId;
         name = newName;
         movable = nextIsMovable;
@@ -192,10 +205,10 @@ final class RestartSafetyVisitor implements ReplicaVisitor, NamedShardListener {
         }
     }
 
-    private void addIf(boolean atRisk, List<Integer> list) {
+    private void addIf(boolean atRisk, Ids list) {
         if (atRisk) {
             list.add(id);
-            if (!name.isEmpty()) {
+            if (!name.isEmpty() && list.count <= RestartSafety.MAX_NAMES_PER_RISK) {
                 names.put(id, name);
             }
         }

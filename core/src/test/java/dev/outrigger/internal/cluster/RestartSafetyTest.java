@@ -14,6 +14,7 @@ import dev.outrigger.internal.health.BuiltInProblem;
 import dev.outrigger.internal.health.FlawWarnings;
 import dev.outrigger.internal.health.HealthMonitor;
 import dev.outrigger.internal.health.ManualMonitor;
+import dev.outrigger.shard.NamedShard;
 import dev.outrigger.shard.ReplicaVisitor;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardState;
@@ -21,6 +22,8 @@ import dev.outrigger.shard.ShardStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RestartSafetyTest {
@@ -221,6 +224,20 @@ class RestartSafetyTest {
                         ShardState.unreplicated(2, ShardStatus.UNAVAILABLE).withName("orders-2")));
         assertThat(RestartSafety.of(partitions).singleReplica()).containsExactly(0, 1);
         assertThat(RestartSafety.of(partitions).names()).containsExactly(Map.entry(0, "orders-0"));
+    }
+
+    @Test
+    void aRiskHasTheIdsOfAllItsShardsAndTheNamesOfTheFirstThousand() throws Exception {
+        List<NamedShard> shards = IntStream.range(10_000, 13_000)
+                .mapToObj(number -> NamedShard.of("s" + number))
+                .collect(Collectors.toList());
+        shards.add(NamedShard.of("t").movable());
+
+        RestartSafety safety = RestartSafety.of(ShardProvider.named(() -> shards));
+
+        assertThat(safety.singleReplica()).hasSize(3_000).isSorted();
+        assertThat(safety.noReadyMember()).containsExactly(3_000);
+        assertThat(safety.names()).hasSize(1_001).containsEntry(999, "s10999").containsEntry(3_000, "t");
     }
 
     @Test
