@@ -15,10 +15,10 @@ import java.util.function.Supplier;
  *
  * <p>Called on sidecar threads, never on an event loop. The sidecar reads the shards once a second, for the probes, the
  * metrics and the other members of a cluster. Clients cause further calls: at most one a second for the list of shards,
- * and one for each request about replicas. The default of {@link #visitReplicas} makes calls too. So calls of
- * {@link #visitShards} may overlap, but never two for the same purpose. While a call hangs or throws, the last states
- * stay valid until they are 15 s old. After that, every shard counts as unavailable, and the probes fail unless the
- * rule is {@link ShardRule#none()}.
+ * up to ten a second for pages of a list of over 10,000 shards, and one for each request about replicas. The default of
+ * {@link #visitReplicas} makes calls too. So calls of {@link #visitShards} may overlap, but never two for the same
+ * purpose. While a call hangs or throws, the last states stay valid until they are 15 s old. After that, every shard
+ * counts as unavailable, and the probes fail unless the rule is {@link ShardRule#none()}.
  *
  * <p>A flaw in a report costs only the description that has it. The sidecar repairs it or leaves it out, logs it, and
  * shows it among the {@code warnings} of {@code /health} and {@code /ready}.

@@ -45,7 +45,11 @@ final class HealthOpenApi {
                         "shard_condition",
                         JsonSchema.enumOf(ShardCondition.values()),
                         "Lists only shards in this condition. " + ShardCondition.MEANING)
-                .query("limit", JsonSchema.integer(0, Integer.MAX_VALUE), "The maximum number of shards.")
+                .query(
+                        "limit",
+                        JsonSchema.integer(0, Integer.MAX_VALUE),
+                        "The maximum number of shards. A page of up to " + ShardPageQuery.MAX_SHORT_LIMIT
+                                + " is also served if the whole list is too long.")
                 .query("after", JsonSchema.integer(-1, Integer.MAX_VALUE), "Lists only shards with a higher id.");
         Operation withResponses = withReport(
                 withReport(health, OK, "The process is live.", HealthJson.healthSchema())

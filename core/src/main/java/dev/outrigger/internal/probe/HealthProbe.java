@@ -6,6 +6,7 @@ import dev.outrigger.http.Response;
 import dev.outrigger.http.StreamResponse;
 import dev.outrigger.internal.health.HealthReport;
 import dev.outrigger.internal.http.EmptyBody;
+import dev.outrigger.shard.ShardCounts;
 import java.util.List;
 
 /**
@@ -76,7 +77,8 @@ record HealthProbe(HealthJson healthJson, ShardListCache shardListCache, String 
         }
         return shardListCache.respond(
                 new ShardListResponse(template, partialHealth, query.page(), query.detailLevel()),
-                report.shards().isHung());
+                report.shards().isHung(),
+                report.shards().counts().map(ShardCounts::active).orElse(Integer.MAX_VALUE));
     }
 
     private static int statusCode(HealthReport report, ProbeQuery query) {

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Long lists are copied piece by piece, as fast as the client reads, each piece from the newest list. So there are two lists at most, however
  * many slow clients there are: the newest one, and one that is written.
  *
+ * <p>A node with many shards writes no whole list for a short page. Its provider is called for the pages that wait, and only their shards are kept.
+ *
  * <p>All state is confined to the event loop, except for a list while it is written, and for fields whose comment says otherwise.
  */
 final class ShardListCache {
@@ -38,6 +40,11 @@ final class ShardListCache {
 
     /** How long a request for one page of the list waits for it. */
     static final Duration PAGE_TIMEOUT = Duration.ofSeconds(1);
+
+    /** The time from the end of one call for pages to the next, so that clients cannot keep the host busy. */
+    static final Duration PAGE_INTERVAL = Duration.ofMillis(100);
+
+    private static final int MAX_PAGES_PER_CALL = 16;
 
     private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -49,7 +56,10 @@ final class ShardListCache {
     private static final String TIMED_OUT = "shards: the host did not list them in time; try again";
     private static final String FAILED =
             "shards: the host failed to list them; the outrigger.health log has the error at the level DEBUG";
-    private static final String TOO_MANY = "shards: too many to list; ask for one page with ?limit=";
+    private static final String TOO_MANY =
+            "shards: too many to list; ask for one page with ?limit=" + ShardPageQuery.MAX_SHORT_LIMIT;
+    private static final String NO_MEMORY =
+            "shards: not enough memory to list them; ask for a shorter page with ?limit=, or raise -Xmx";
     private static final String BUSY = "shards: too busy to list them; try again";
     private static final String PAUSED = "shards: the host is not asked for them while its engine is closed";
 
@@ -76,8 +86,16 @@ final class ShardListCache {
     private volatile boolean invalid;
 
     private boolean running;
+
+    /** Whether the running call writes the whole list, and may overwrite the latest one. */
+    private boolean writingAll;
+
+    /** Whether the last call for pages has ended less than {@link #PAGE_INTERVAL} ago. */
+    private boolean resting;
+
     private boolean overdue;
     private long runCount;
+    private long requestCount;
     private long endedAt;
 
     /** @param lane runs the calls of the provider */
@@ -95,8 +113,17 @@ final class ShardListCache {
         this.endedAt = nanoTime.getAsLong() - MAX_AGE_NANOS;
     }
 
-    /** @param firstRun the number of the first call of the provider whose list is new enough for this request */
-    private record Waiter(ShardListResponse pending, CompletableFuture<Response> response, long firstRun) {}
+    /**
+     * @param request its number, by which its timer finds it without keeping the response in memory
+     * @param firstRun the number of the first call of the provider whose list is new enough for this request
+     * @param needsAll whether the request waits for the whole list. Otherwise a call for its page serves it too
+     */
+    private record Waiter(
+            long request,
+            ShardListResponse pending,
+            CompletableFuture<Response> response,
+            long firstRun,
+            boolean needsAll) {}
 
     /** Marks the list as outdated, so that later requests are answered from a new call of the provider. Called on any thread. */
     void invalidate() {
@@ -107,26 +134,34 @@ final class ShardListCache {
      * Adds the list of shards to a response, now or within half a second. A request for a page of the list waits for up to a second.
      *
      * @param hung whether a call of the provider hangs, so that no further thread should be blocked by it
+     * @param shardCount how many shards the last poll has found
      */
-    Response respond(ShardListResponse pending, boolean hung) {
+    Response respond(ShardListResponse pending, boolean hung, int shardCount) {
         boolean paused = hostCalls.isPaused();
         if (paused && latest == null) {
             return pending.withoutShards(PAUSED);
         }
-        if (!running && (paused || (!invalid && nanoTime.getAsLong() - endedAt < MAX_AGE_NANOS))) {
+        boolean needsAll = shardCount <= ShardListJson.FEW_SHARDS || !pending.page().isShort();
+        if (!writingAll && (paused || (!invalid && nanoTime.getAsLong() - endedAt < MAX_AGE_NANOS))) {
             ShardListJson list = latest;
-            return failure.isEmpty() && list != null
-                    ? pending.withShards(this, list)
-                    : pending.withoutShards(failure.isEmpty() ? FAILED : failure);
+            if (failure.isEmpty() && list != null) {
+                return pending.withShards(this, list);
+            }
+            if (needsAll) {
+                return pending.withoutShards(failure.isEmpty() ? FAILED : failure);
+            }
         }
         if (hung || overdue) {
             return pending.withoutShards(TIMED_OUT);
         }
-        if (!running && !start()) {
-            return pending.withoutShards(BUSY);
-        }
-        Waiter waiter = new Waiter(pending, new CompletableFuture<>(), invalid ? runCount + 1 : runCount);
+        long request = requestCount++;
+        loop.schedule(
+                () -> fail(waiting -> waiting.request() == request, TIMED_OUT),
+                pending.page().equals(ShardPageQuery.ALL) ? PROBE_TIMEOUT : PAGE_TIMEOUT);
+        long firstRun = writingAll && !invalid ? runCount : runCount + 1;
+        Waiter waiter = new Waiter(request, pending, new CompletableFuture<>(), firstRun, needsAll);
         waiters.add(waiter);
+        startForWaiters();
         return Response.async(waiter.response(), () -> waiters.remove(waiter));
     }
 
@@ -161,26 +196,40 @@ final class ShardListCache {
         }
     }
 
-    private boolean start() {
-        invalid = false;
+    private void startForWaiters() {
+        if (running) {
+            return;
+        }
+        boolean all = false;
+        List<ShardPageQuery> pages = new ArrayList<>();
+        for (Waiter waiter : waiters) {
+            ShardPageQuery page = waiter.pending().page();
+            all |= waiter.needsAll();
+            if (!resting && pages.size() < MAX_PAGES_PER_CALL && !pages.contains(page)) {
+                pages.add(page);
+            }
+        }
+        if ((all || !pages.isEmpty()) && !start(all ? List.of(ShardPageQuery.ALL) : pages, all)) {
+            fail(waiter -> true, BUSY);
+        }
+    }
+
+    private boolean start(List<ShardPageQuery> pages, boolean all) {
+        if (all) {
+            invalid = false;
+        }
         try {
-            ShardListJson list = reusableList();
-            lane.execute(() -> write(list));
+            ShardListJson list = all ? reusableList() : new ShardListJson();
+            lane.execute(() -> write(list, pages));
         } catch (RejectedExecutionException | OutOfMemoryError noThread) {
             invalid = true;
             return false;
         }
         running = true;
+        writingAll = all;
         runCount++;
         long run = runCount;
-        loop.schedule(
-                () -> onTimeout(run, waiter -> waiter.pending().page().equals(ShardPageQuery.ALL)), PROBE_TIMEOUT);
-        loop.schedule(
-                () -> {
-                    overdue |= isRunning(run);
-                    onTimeout(run, waiter -> true);
-                },
-                PAGE_TIMEOUT);
+        loop.schedule(() -> onTimeout(run), PAGE_TIMEOUT);
         return true;
     }
 
@@ -194,11 +243,11 @@ final class ShardListCache {
     }
 
     /** Runs on the ops lane. Without memory, tries again until there is some, because no other list is written before this one ends. */
-    private void write(ShardListJson list) {
+    private void write(ShardListJson list, List<ShardPageQuery> pages) {
         while (true) {
             try {
-                String reason = fill(list);
-                loop.execute(() -> end(list, reason));
+                String reason = fill(list, pages);
+                loop.execute(() -> end(list, pages, reason));
                 return;
             } catch (OutOfMemoryError e) {
                 LockSupport.parkNanos(RETRY_DELAY_NANOS);
@@ -207,49 +256,69 @@ final class ShardListCache {
     }
 
     /** Returns why the list is not complete; empty if it is. */
-    private String fill(ShardListJson list) {
+    private String fill(ShardListJson list, List<ShardPageQuery> pages) {
         try {
-            return hostCalls.call(() -> {
-                list.fill(provider);
-                return "";
-            });
+            return hostCalls.call(() -> list.fill(provider, pages) ? "" : TOO_MANY);
         } catch (HostCalls.PausedException e) {
             invalid = true;
             return PAUSED;
         } catch (Exception | Error e) {
             // Also catches an Error: the waiting requests need their responses, whatever the provider throws.
             LOG.debug("could not list the shards", e);
-            return list.isFull() ? TOO_MANY : FAILED;
+            return e instanceof OutOfMemoryError ? NO_MEMORY : FAILED;
         }
     }
 
-    private void end(ShardListJson list, String reason) {
+    private void end(ShardListJson list, List<ShardPageQuery> pages, String reason) {
+        boolean all = writingAll;
         running = false;
+        writingAll = false;
         overdue = false;
+        if (all) {
+            keep(list, reason);
+        } else {
+            rest();
+        }
+        // A page can succeed where the whole list has failed.
+        Predicate<Waiter> served = all
+                ? waiter -> waiter.needsAll() || reason.isEmpty()
+                : waiter -> pages.contains(waiter.pending().page());
+        completeWaiters(
+                waiter -> waiter.firstRun() <= runCount && served.test(waiter),
+                waiter -> reason.isEmpty()
+                        ? waiter.pending().withShards(this, list)
+                        : waiter.pending().withoutShards(reason));
+        startForWaiters();
+    }
+
+    private void keep(ShardListJson list, String reason) {
         failure = reason;
         endedAt = nanoTime.getAsLong();
         if (reason.isEmpty() && list != latest) {
             spare = latest;
             latest = list;
         }
-        completeWaiters(
-                waiter -> waiter.firstRun() <= runCount,
-                waiter -> reason.isEmpty()
-                        ? waiter.pending().withShards(this, list)
-                        : waiter.pending().withoutShards(reason));
-        if (!waiters.isEmpty() && !running && !start()) {
-            completeWaiters(waiter -> true, waiter -> waiter.pending().withoutShards(BUSY));
+    }
+
+    private void rest() {
+        loop.schedule(
+                () -> {
+                    resting = false;
+                    startForWaiters();
+                },
+                PAGE_INTERVAL);
+        resting = true; // Not before, so that a lack of memory for the timer does not stop the pages for good.
+    }
+
+    private void onTimeout(long run) {
+        if (running && run == runCount) {
+            overdue = true;
+            fail(waiter -> true, TIMED_OUT);
         }
     }
 
-    private boolean isRunning(long run) {
-        return running && run == runCount;
-    }
-
-    private void onTimeout(long run, Predicate<Waiter> waiting) {
-        if (isRunning(run)) {
-            completeWaiters(waiting, waiter -> waiter.pending().withoutShards(TIMED_OUT));
-        }
+    private void fail(Predicate<Waiter> selected, String reason) {
+        completeWaiters(selected, waiter -> waiter.pending().withoutShards(reason));
     }
 
     private void completeWaiters(Predicate<Waiter> selected, Function<Waiter, Response> response) {

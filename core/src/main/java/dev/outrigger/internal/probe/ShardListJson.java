@@ -14,12 +14,15 @@ import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardStatus;
 import dev.outrigger.shard.ShardVisitor;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The list of shards as a JSON array, with an index to select a page of it:
+ * The entries of a JSON array of shards, with an index to select a page of them:
  *
  * <pre>
  *   [{"id":0,"status":"healthy","is_leader":true,"raft_term":5,"commit_index":12345,"last_applied":12345},…]
@@ -28,14 +31,26 @@ import org.jspecify.annotations.Nullable;
  * <p>A shard with a name has the field {@code "name":"orders-3"} after its id. A named shard may end with {@code "progress":{"done":5,"total":10}}
  * and a {@code "reason"}. The reason is last, so that an entry can be cut before it for anonymous readers.
  *
+ * <p>Four fifths of an entry are texts that all entries share. So after the first {@link #FEW_SHARDS} entries, a control character stands for
+ * each of these texts until the entry is copied. No name or reason has such a character.
+ *
  * <p>The ops lane fills the list, then several response bodies may read it. Its memory is reused when nobody reads it any more:
- * otherwise a node with 65,536 shards would allocate up to nine megabytes for each list. It does not use jackson-core, which takes
+ * otherwise a node with 65,536 shards would allocate megabytes for each list. It does not use jackson-core, which takes
  * about four times as long.
  */
 final class ShardListJson implements ShardVisitor, NamedShardListener {
 
-    /** About 400,000 shards without names: enough for any node, and a limit for a provider that never stops. */
+    /** The length of the array. About 400,000 shards without names: enough for any node, and a limit for a provider that never stops. */
     static final int MAX_BYTES = 48 << 20;
+
+    /** So many shards take about a megabyte, which is not worth saving. */
+    static final int FEW_SHARDS = 10_000;
+
+    /** A list must leave the heap to the host. */
+    private static final long MAX_MEMORY_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
+    /** The entries lie in blocks, since one array would need its old and its new size at once to grow. */
+    private static final int BLOCK_BYTES = 32 << 10;
 
     /**
      * The longest possible entry is shorter: seven numbers, the longest texts, the field names, a name and a reason, whose
@@ -43,26 +58,45 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
      */
     static final int MAX_ENTRY_BYTES = 384 + 2 * 3 * ShardNameCheck.MAX_LENGTH;
 
-    private static final ShardStatus[] STATUSES = ShardStatus.values();
     private static final ShardCondition[] CONDITIONS = ShardCondition.values();
-    private static final byte[] ID = ascii("{\"id\":");
-    private static final byte[] NAME = ascii(",\"name\":\"");
-    private static final byte[][] STATUS = statusFields();
-    private static final byte[] COMMIT_INDEX = ascii(",\"commit_index\":");
-    private static final byte[] LAST_APPLIED = ascii(",\"last_applied\":");
-    private static final byte[] DONE = ascii(",\"progress\":{\"done\":");
-    private static final byte[] TOTAL = ascii(",\"total\":");
-    private static final byte[] REASON = ascii(",\"reason\":\"");
-    private static final byte[] NULL = ascii("null");
 
-    private byte[] bytes = new byte[1 << 12];
+    /** The shared texts, by the character that stands for them. */
+    private static final byte[][] TEXTS = texts();
+
+    private static final int ID = 0;
+    private static final int NAME = 1;
+    private static final int COMMIT_INDEX = 2;
+    private static final int LAST_APPLIED = 3;
+    private static final int DONE = 4;
+    private static final int TOTAL = 5;
+    private static final int REASON = 6;
+    private static final int NULL = 7;
+
+    /** The first of two texts for each status: without and with the leadership. */
+    private static final int STATUS = 8;
+
+    private final List<byte[]> blocks = new ArrayList<>(List.of(new byte[BLOCK_BYTES]));
+
+    /** The block that is being filled, the offset at which it begins among all blocks, and how much of it is used. */
+    private byte[] bytes = blocks.get(0);
+
+    private int blockStart;
+    private int used;
+
+    /** The length of the JSON array. */
     private int length;
+
     private int[] ids = new int[32];
     private int[] ends = new int[32];
     private short[] reasonLengths = new short[32];
     private byte[] conditions = new byte[32];
     private int count;
     private boolean truncated;
+
+    /** The pages that the list is filled for, and how many more shards each of them takes. */
+    private ShardPageQuery[] pages = {};
+
+    private int[] missing = {};
 
     /** Those of the shard that comes next; null unless the shards are named. */
     private @Nullable ShardFacts facts;
@@ -71,24 +105,29 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
     private final AtomicInteger readers = new AtomicInteger();
 
     /**
-     * Replaces the content of the list by the current shards of the provider.
+     * Replaces the content of the list by those current shards of the provider that are on one of the pages.
      *
-     * @throws Exception if the provider fails, or has too many shards
+     * @return false if they are too many
+     * @throws Exception if the provider fails
      */
-    void fill(ShardProvider provider) throws Exception {
+    boolean fill(ShardProvider provider, List<ShardPageQuery> wanted) throws Exception {
+        pages = wanted.toArray(new ShardPageQuery[0]);
         ShardReader.read(provider, new ReportFlaws(), this::clear); // The monitor's polls warn about the flaws.
-        if (truncated) {
-            throw new IllegalStateException("the shards are too many to list");
-        }
-        bytes[length++] = ']';
+        return !truncated;
     }
 
     private ShardListJson clear() {
-        length = 0;
+        bytes = blocks.get(0);
+        blockStart = 0;
+        used = 0;
+        length = 2;
         count = 0;
         truncated = false;
         facts = null;
-        bytes[length++] = '[';
+        missing = new int[pages.length];
+        for (int i = 0; i < pages.length; i++) {
+            missing[i] = pages[i].limit();
+        }
         return this;
     }
 
@@ -106,44 +145,48 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
             long term,
             long commitIndex,
             long lastApplied) {
-        truncated = isFull();
-        if (truncated || id < 0) {
-            return !truncated;
+        boolean recovering = facts != null && facts.isRecovering();
+        ShardCondition condition = ShardCondition.of(status, recovering, leadership == Leadership.NONE);
+        if (!addToPages(id, condition)) {
+            return true; // Even if all pages are full, since the host's order may be wrong.
+        }
+        truncated = length > MAX_BYTES || blockStart > MAX_MEMORY_BYTES;
+        if (truncated) {
+            return false;
         }
         ensureCapacity();
-        if (count > 0) {
-            bytes[length++] = ',';
-        }
+        int start = used;
         put(ID);
         putNumber(id);
         putString(NAME, ShardNameCheck.validOrNone(name));
-        put(STATUS[2 * status.ordinal() + (leadership == Leadership.LOCAL ? 1 : 0)]);
+        put(STATUS + 2 * status.ordinal() + (leadership == Leadership.LOCAL ? 1 : 0));
         putNumber(term);
         put(COMMIT_INDEX);
         putNumber(commitIndex);
         put(LAST_APPLIED);
         putNumber(lastApplied);
         reasonLengths[count] = facts == null ? 0 : putFacts(facts);
-        bytes[length++] = '}';
+        length += used - start + "},".length();
         ids[count] = id;
-        ends[count] = length;
-        boolean recovering = facts != null && facts.isRecovering();
-        conditions[count] = (byte) ShardCondition.of(status, recovering, leadership == Leadership.NONE)
-                .ordinal();
+        ends[count] = blockStart + used;
+        conditions[count] = (byte) condition.ordinal();
         count++;
         return true;
     }
 
-    /** Returns whether no more shards fit into the list. */
-    boolean isFull() {
-        return length > MAX_BYTES;
+    /** Returns whether a page has taken the shard. None takes a negative id. */
+    private boolean addToPages(int id, ShardCondition condition) {
+        boolean taken = false;
+        for (int i = 0; i < pages.length; i++) {
+            if (missing[i] > 0 && id > pages[i].after() && pages[i].selects(condition)) {
+                missing[i]--;
+                taken = true;
+            }
+        }
+        return taken;
     }
 
-    /** Returns the buffer with the encoded array in its first {@link #length()} bytes. */
-    byte[] bytes() {
-        return bytes;
-    }
-
+    /** Returns a length that the JSON array of all entries does not exceed. */
     int length() {
         return length;
     }
@@ -166,18 +209,34 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
         return CONDITIONS[conditions[position]];
     }
 
-    /** Returns the offset at which the entry of a shard starts, after its comma. */
-    int start(int position) {
-        return position == 0 ? 1 : ends[position - 1] + 1;
+    /** Appends the entry of a shard to a heap buffer that has room for {@link #MAX_ENTRY_BYTES}. */
+    void copy(int position, boolean withReason, ByteBuffer target) {
+        byte[] block = blocks.get(ends[position] / BLOCK_BYTES);
+        int end = ends[position] % BLOCK_BYTES;
+        int start = position == 0 ? 0 : Math.max(0, end - (ends[position] - ends[position - 1]));
+        end -= withReason ? 0 : reasonLengths[position];
+        if (position < FEW_SHARDS) {
+            target.put(block, start, end - start);
+        } else {
+            target.position(expand(block, start, end, target.array(), target.position()));
+        }
+        target.put((byte) '}');
     }
 
-    int end(int position) {
-        return ends[position];
-    }
-
-    /** Returns how many bytes before the closing brace of an entry only authorised readers may see. */
-    int reasonLength(int position) {
-        return reasonLengths[position];
+    /** Returns the offset in the target after the last byte. */
+    private static int expand(byte[] block, int start, int end, byte[] target, int offset) {
+        int next = offset;
+        for (int i = start; i < end; i++) {
+            int character = block[i] & 0xff;
+            if (character < ' ') {
+                byte[] text = TEXTS[character];
+                System.arraycopy(text, 0, target, next, text.length);
+                next += text.length;
+            } else {
+                target[next++] = (byte) character;
+            }
+        }
+        return next;
     }
 
     void addReader() {
@@ -193,21 +252,33 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
     }
 
     private void ensureCapacity() {
-        if (bytes.length - length < MAX_ENTRY_BYTES) {
-            bytes = Arrays.copyOf(bytes, bytes.length + Math.max(bytes.length / 2, MAX_ENTRY_BYTES));
+        if (BLOCK_BYTES - used <= MAX_ENTRY_BYTES) {
+            int next = blockStart / BLOCK_BYTES + 1;
+            if (next == blocks.size()) {
+                blocks.add(new byte[BLOCK_BYTES]);
+            }
+            bytes = blocks.get(next);
+            blockStart += BLOCK_BYTES;
+            used = 0;
         }
         if (count == ids.length) {
             int more = count + count / 2;
-            ids = Arrays.copyOf(ids, more);
             ends = Arrays.copyOf(ends, more);
             reasonLengths = Arrays.copyOf(reasonLengths, more);
             conditions = Arrays.copyOf(conditions, more);
+            ids = Arrays.copyOf(ids, more); // Last, so that a lack of memory leaves no shorter array unnoticed.
         }
     }
 
-    private void put(byte[] text) {
-        System.arraycopy(text, 0, bytes, length, text.length);
-        length += text.length;
+    private void put(int sharedText) {
+        byte[] text = TEXTS[sharedText];
+        if (count < FEW_SHARDS) {
+            System.arraycopy(text, 0, bytes, used, text.length);
+            used += text.length;
+        } else {
+            bytes[used++] = (byte) sharedText;
+            length += text.length - 1;
+        }
     }
 
     /** Returns the length of the field with the reason. */
@@ -217,15 +288,15 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
             putNumber(shard.done());
             put(TOTAL);
             putNumber(shard.total() == 0 ? -1 : shard.total());
-            bytes[length++] = '}';
+            bytes[used++] = '}';
         }
-        int start = length;
+        int start = used;
         putString(REASON, ShardNameCheck.printable(shard.reason()));
-        return (short) (length - start);
+        return (short) (used - start);
     }
 
     /** Writes a field with a printable text, unless that is empty. */
-    private void putString(byte[] field, String text) {
+    private void putString(int field, String text) {
         if (text.isEmpty()) {
             return;
         }
@@ -238,7 +309,7 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
             }
             putText((byte) c);
         }
-        bytes[length++] = '"';
+        bytes[used++] = '"';
     }
 
     private void putText(byte[] encoded) {
@@ -250,31 +321,39 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
     /** Writes a byte of a string without control characters. */
     private void putText(byte encoded) {
         if (encoded == '"' || encoded == '\\') {
-            bytes[length++] = '\\';
+            bytes[used++] = '\\';
         }
-        bytes[length++] = encoded;
+        bytes[used++] = encoded;
     }
 
     private void putNumber(long number) {
         if (number < 0) {
             put(NULL);
         } else {
-            length = Digits.write(bytes, length, number);
+            used = Digits.write(bytes, used, number);
         }
     }
 
-    private static byte[][] statusFields() {
-        byte[][] fields = new byte[2 * STATUSES.length][];
-        for (ShardStatus status : STATUSES) {
+    private static byte[][] texts() {
+        List<String> texts = new ArrayList<>(List.of(
+                "{\"id\":",
+                ",\"name\":\"",
+                ",\"commit_index\":",
+                ",\"last_applied\":",
+                ",\"progress\":{\"done\":",
+                ",\"total\":",
+                ",\"reason\":\"",
+                "null"));
+        for (ShardStatus status : ShardStatus.values()) {
             String start = ",\"status\":\"" + status.label() + "\",\"is_leader\":";
-            fields[2 * status.ordinal()] = ascii(start + "false,\"raft_term\":");
-            fields[2 * status.ordinal() + 1] = ascii(start + "true,\"raft_term\":");
+            texts.add(start + "false,\"raft_term\":");
+            texts.add(start + "true,\"raft_term\":");
         }
-        return fields;
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(US_ASCII);
+        byte[][] encoded = new byte[texts.size()][];
+        for (int i = 0; i < encoded.length; i++) {
+            encoded[i] = texts.get(i).getBytes(US_ASCII);
+        }
+        return encoded;
     }
 
     /** The schema of one shard. */

@@ -19,32 +19,32 @@ record ShardListResponse(
     /** A list up to this size is sent in one piece, with its length. */
     private static final int MAX_BUFFERED_BYTES = 64 << 10;
 
-    /** A page of up to so many shards is sent in one piece too. Usually it has less than 40 KB. */
-    private static final int MAX_BUFFERED_SHARDS = 256;
+    private static final int PIECE_BYTES = 64 << 10;
 
-    /** Returns the response with the shards. Called on the event loop. */
+    /**
+     * Returns the response with the shards. Called on the event loop.
+     *
+     * @param shards the latest list of the cache, or any list that has the page if that is short
+     */
     Response withShards(ShardListCache cache, ShardListJson shards) {
-        BodyStream body = new ShardListBody(partialHealth, cache, page, detailLevel, shards.length());
-        boolean isShort = shards.length() <= MAX_BUFFERED_BYTES || page.limit() <= MAX_BUFFERED_SHARDS;
-        return isShort ? buffered(body) : new StreamResponse(template.status(), template.headers(), body);
+        PageCursor cursor = new PageCursor(page, detailLevel, shards.length());
+        if (shards.length() > MAX_BUFFERED_BYTES && !page.isShort()) {
+            return new StreamResponse(
+                    template.status(), template.headers(), new ShardListBody(partialHealth, cache, cursor));
+        }
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.writeBytes(partialHealth.head());
+        while (!cursor.ended) {
+            ByteBuffer piece = cursor.next(shards);
+            bytes.write(piece.array(), 0, piece.remaining());
+        }
+        bytes.writeBytes(partialHealth.tail());
+        return template.withBody(bytes.toByteArray());
     }
 
     /** Returns the response without the shards, if they are not available. */
     CompleteResponse withoutShards(String warning) {
         return template.withBody(partialHealth.withNullShards(warning));
-    }
-
-    private CompleteResponse buffered(BodyStream body) {
-        try (body) {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            for (Optional<ByteBuffer> piece = body.next(); piece.isPresent(); piece = body.next()) {
-                ByteBuffer buffer = piece.get();
-                bytes.write(buffer.array(), buffer.arrayOffset() + buffer.position(), buffer.remaining());
-            }
-            return template.withBody(bytes.toByteArray());
-        } catch (Exception e) {
-            throw new IllegalStateException("could not read the shards from memory", e);
-        }
     }
 
     /**
@@ -53,33 +53,15 @@ record ShardListResponse(
      */
     private static final class ShardListBody implements BodyStream {
 
-        private static final int PIECE_BYTES = 64 << 10;
-
         private final PartialHealthJson partialHealth;
         private final ShardListCache cache;
-        private final ShardPageQuery page;
-        private final DetailLevel detailLevel;
-        private final ByteBuffer piece;
+        private final PageCursor cursor;
         private Stage stage = Stage.HEAD;
 
-        /** The last shard that was looked at. */
-        private int lastId;
-
-        private int copiedShards;
-
-        /** @param listBytes the length of the whole list, which may grow while it is sent */
-        ShardListBody(
-                PartialHealthJson partialHealth,
-                ShardListCache cache,
-                ShardPageQuery page,
-                DetailLevel detailLevel,
-                int listBytes) {
+        ShardListBody(PartialHealthJson partialHealth, ShardListCache cache, PageCursor cursor) {
             this.partialHealth = partialHealth;
             this.cache = cache;
-            this.page = page;
-            this.detailLevel = detailLevel;
-            this.piece = ByteBuffer.allocate(Math.min(PIECE_BYTES, listBytes + ShardListJson.MAX_ENTRY_BYTES + 2));
-            this.lastId = page.after();
+            this.cursor = cursor;
             cache.bodyOpened();
         }
 
@@ -114,14 +96,38 @@ record ShardListResponse(
         private ByteBuffer nextShards() {
             ShardListJson shards = cache.acquireLatest();
             try {
-                copyFrom(shards);
-                return piece.flip();
+                ByteBuffer piece = cursor.next(shards);
+                stage = cursor.ended ? Stage.TAIL : Stage.SHARDS;
+                return piece;
             } finally {
                 shards.removeReader();
             }
         }
+    }
 
-        private void copyFrom(ShardListJson shards) {
+    /** Copies the JSON array of a page piece by piece. Each piece may come from another list. */
+    private static final class PageCursor {
+
+        private final ShardPageQuery page;
+        private final DetailLevel detailLevel;
+        private final ByteBuffer piece;
+
+        /** The last shard that was looked at. */
+        private int lastId;
+
+        private int copiedShards;
+        private boolean ended;
+
+        /** @param listBytes the length of the whole list, which may grow while it is sent */
+        PageCursor(ShardPageQuery page, DetailLevel detailLevel, int listBytes) {
+            this.page = page;
+            this.detailLevel = detailLevel;
+            this.piece = ByteBuffer.allocate(Math.min(PIECE_BYTES, listBytes + ShardListJson.MAX_ENTRY_BYTES + 2));
+            this.lastId = page.after();
+        }
+
+        /** Returns the next piece, which is valid until the next call. */
+        ByteBuffer next(ShardListJson shards) {
             piece.clear();
             if (lastId == page.after()) {
                 piece.put((byte) '[');
@@ -134,8 +140,9 @@ record ShardListResponse(
             }
             if (!hasMore(shards, position)) {
                 piece.put((byte) ']');
-                stage = Stage.TAIL;
+                ended = true;
             }
+            return piece.flip();
         }
 
         private boolean hasMore(ShardListJson shards, int position) {
@@ -150,10 +157,7 @@ record ShardListResponse(
                 piece.put((byte) ',');
             }
             copiedShards++;
-            int start = shards.start(position);
-            int withheld = detailLevel.showsDetails() ? 0 : shards.reasonLength(position);
-            piece.put(shards.bytes(), start, shards.end(position) - 1 - withheld - start)
-                    .put((byte) '}');
+            shards.copy(position, detailLevel.showsDetails(), piece);
         }
     }
 }

@@ -17,6 +17,9 @@ record ShardPageQuery(Optional<ShardStatus> status, Optional<ShardCondition> con
 
     static final ShardPageQuery ALL = new ShardPageQuery(Optional.empty(), Optional.empty(), Integer.MAX_VALUE, -1);
 
+    /** The highest limit of a short page. Such a page is sent in one piece, and can be written without the rest of the list. */
+    static final int MAX_SHORT_LIMIT = 1_000;
+
     /**
      * @throws dev.outrigger.http.ProblemException with 400 if a parameter is not valid
      */
@@ -26,6 +29,10 @@ record ShardPageQuery(Optional<ShardStatus> status, Optional<ShardCondition> con
                 query.first("shard_condition").map(ShardPageQuery::condition),
                 query.number("limit", 0, Integer.MAX_VALUE).orElse(Integer.MAX_VALUE),
                 query.number("after", -1, Integer.MAX_VALUE).orElse(-1));
+    }
+
+    boolean isShort() {
+        return limit <= MAX_SHORT_LIMIT;
     }
 
     /** Tells whether a shard in this condition passes both filters. */

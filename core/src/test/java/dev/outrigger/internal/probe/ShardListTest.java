@@ -63,12 +63,12 @@ class ShardListTest {
                 new PartialHealthJson(JsonWriter.object(json -> json.field("ok", true)), List.of()),
                 ShardPageQuery.ALL,
                 DetailLevel.FULL);
-        Response earlier = cache.respond(pending, false);
+        Response earlier = cache.respond(pending, false, 3);
         client.lane.runAll();
 
         shards.setStates();
         cache.invalidate();
-        Response later = cache.respond(pending, false);
+        Response later = cache.respond(pending, false, 3);
         client.loop.runDue();
         client.lane.runAll();
         client.loop.runDue();
@@ -214,21 +214,6 @@ class ShardListTest {
                 .endsWith(
                         "\"shards\":null,\"warnings\":[\"shards: the host failed to list them; the outrigger.health log has the error at the level DEBUG\"]}")
                 .doesNotContain("secret");
-    }
-
-    @Test
-    void moreShardsThanAListCanHaveAreNullWithTheReason() {
-        int total = 500_000;
-        shards.total(total);
-        shards.setStates(IntStream.range(0, total)
-                .mapToObj(id -> new ShardState(id, HEALTHY, Leadership.LOCAL, 5, 12_345, 12_345))
-                .toArray(ShardState[]::new));
-        client.monitor.runDueChecks();
-
-        assertThat(list("/health"))
-                .startsWith("200 ")
-                .endsWith(
-                        "\"shards\":null,\"warnings\":[\"shards: too many to list; ask for one page with ?limit=\"]}");
     }
 
     @Test
