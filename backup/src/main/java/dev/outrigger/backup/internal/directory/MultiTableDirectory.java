@@ -36,6 +36,9 @@ final class MultiTableDirectory extends DataDirectory {
     private final Path realRoot;
     private final ReservedDirectories reserved;
 
+    /** The entry that {@link #hasTable} examines first. A job asks once for each table, and must not list all of them each time. */
+    private volatile Optional<Path> lastFound = Optional.empty();
+
     static MultiTableDirectory open(DirectorySettings settings) throws IOException {
         DurableFile.createDirectories(settings.root);
         return new MultiTableDirectory(settings, settings.root.toRealPath());
@@ -106,13 +109,21 @@ final class MultiTableDirectory extends DataDirectory {
 
     @Override
     boolean hasTable(Predicate<TableName> counts) throws IOException {
+        Optional<Path> known = lastFound;
+        if (known.isPresent() && isTable(known.get(), counts)) {
+            return true;
+        }
         for (Path entry : FileTree.list(root)) {
-            if (nameOf(entry).map(counts::test).orElse(true)
-                    && whyLeftOut(entry).isEmpty()) {
+            if (isTable(entry, counts)) {
+                lastFound = Optional.of(entry);
                 return true;
             }
         }
         return false;
+    }
+
+    private boolean isTable(Path entry, Predicate<TableName> counts) throws IOException {
+        return nameOf(entry).map(counts::test).orElse(true) && whyLeftOut(entry).isEmpty();
     }
 
     /** Tells whether the directory of a table is gone. Fails if that of the library is gone too, as on a volume that is missing for now. */
