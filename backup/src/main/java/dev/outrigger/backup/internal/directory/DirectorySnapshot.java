@@ -80,11 +80,9 @@ record DirectorySnapshot(
             if (!table.staleFiles.isEmpty()) {
                 noteChangedFiles();
             }
-            // Close the files first, since NFS cannot delete a directory that contains an open file.
-            table.guard.releaseFor(List.of(table));
         } finally {
-            table.leftovers.delete(links);
-            table.openSnapshots.decrementAndGet();
+            table.removal.remove(
+                    table, links, files.stream().mapToLong(ShardFile::bytes).sum());
         }
     }
 

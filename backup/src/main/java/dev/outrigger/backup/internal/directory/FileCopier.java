@@ -23,11 +23,13 @@ final class FileCopier {
     /** The size of the volume divided by this number stays free, or half of the free space if that is less. */
     static final int RESERVE = 10;
 
-    private final byte[] block = new byte[BLOCK_BYTES];
-    private final byte[] zeroes = new byte[BLOCK_BYTES];
     private final File volume;
     private final ReplacedTables replaced;
     private final long reserveBytes;
+
+    // Both grow with the files, since most snapshots of small tables copy little or nothing.
+    private byte[] block = {};
+    private byte[] zeroes = {};
 
     /** @param volume a directory on the volume of the copies. Not a {@code FileStore}, which some containers do not have */
     FileCopier(File volume, ReplacedTables replaced) {
@@ -119,6 +121,10 @@ final class FileCopier {
 
     private int read(InputStream in, long remaining) throws IOException {
         int length = (int) Math.min(BLOCK_BYTES, remaining);
+        if (block.length < length) {
+            block = new byte[length];
+            zeroes = new byte[length];
+        }
         if (in.readNBytes(block, 0, length) < length) {
             throw new EOFException();
         }

@@ -2,7 +2,6 @@ package dev.outrigger.backup.internal.directory;
 
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.disk.Leftovers;
-import dev.outrigger.backup.internal.disk.OpenFiles;
 import dev.outrigger.backup.internal.disk.OpenFiles.Use;
 import dev.outrigger.backup.internal.host.ReplacedTables;
 import dev.outrigger.backup.spi.TableName;
@@ -26,19 +25,17 @@ final class LiveTable {
 
     private static final Log LOG = Log.of("outrigger.backup");
 
-    /** A scan of memory mappings is reused for this multiple of its own duration, which bounds the cost for a table with many small files. */
-    private static final int SHARE_OF_TIME = 20;
-
     final TableName name;
     final Leftovers leftovers;
     final Path directory;
     final LockSafeFileCloser guard;
+    final SnapshotRemoval removal;
     final TableReopener reopening;
     final UnclosedFileCheck unclosed;
 
     final ChangedLinkedFiles staleFiles = new ChangedLinkedFiles();
 
-    /** The number of open snapshots. Their hard links also raise the link counts of the live files. */
+    /** The number of snapshots that are not removed yet. Their hard links also raise the link counts of the live files. */
     final AtomicInteger openSnapshots = new AtomicInteger();
 
     /** Whether a file of the table has another hard link, through which the host may have it open. */
@@ -50,16 +47,15 @@ final class LiveTable {
     private final ReplacedTables replaced;
     private final AtomicBoolean isClosingExplained = new AtomicBoolean();
     private volatile Duration clockOffset = Duration.ZERO;
+    private volatile MappedFiles mapped;
 
-    // Guarded by this.
-    private Optional<OpenFiles> mappings = Optional.empty();
-    private long mappingsUntilNanos;
-
-    LiveTable(TableName name, Path directory, DataDirectory data, LockSafeFileCloser guard) {
+    LiveTable(TableName name, Path directory, DataDirectory data, LockSafeFileCloser guard, SnapshotRemoval removal) {
         this.name = name;
         this.directory = directory;
         this.realDirectory = data.realDirectory(name);
+        this.mapped = new MappedFiles(data.settings.process, realDirectory);
         this.guard = guard;
+        this.removal = removal;
         this.reopening = data.reopening;
         this.unclosed = data.unclosed;
         this.settings = data.settings;
@@ -112,13 +108,17 @@ final class LiveTable {
     }
 
     /** Tells whether the host has mapped a file for writing. */
-    synchronized boolean isMapped(LiveFile file) throws IOException {
-        long begin = System.nanoTime();
-        if (mappings.isEmpty() || begin - mappingsUntilNanos > 0) {
-            mappings = Optional.of(OpenFiles.readMappings(settings.process, realDirectory));
-            mappingsUntilNanos = begin + (System.nanoTime() - begin) * SHARE_OF_TIME;
-        }
-        return mappings.get().of(file.identity()).maps();
+    boolean isMapped(LiveFile file) throws IOException {
+        return mapped.contains(file);
+    }
+
+    /** Lets tables whose snapshots have just been taken together share their scans of mappings, of which a host may have some for each table. */
+    static void shareMappings(List<LiveTable> tables) {
+        LiveTable first = tables.get(0);
+        MappedFiles shared = new MappedFiles(
+                first.settings.process,
+                tables.size() == 1 ? first.realDirectory : first.realDirectory.resolveSibling(""));
+        tables.forEach(table -> table.mapped = shared);
     }
 
     /**

@@ -88,7 +88,7 @@ final class LockSafeFileCloser {
 
     /** Calls {@link #release}, unless all streams belong to other tables that are still being read. Their snapshots release those later. */
     synchronized void releaseFor(List<LiveTable> tables) throws IOException {
-        if (stillUsed > 0 || kept.stream().map(Kept::table).anyMatch(tables::contains)) {
+        if (stillUsed > 0 || kept.stream().map(Kept::table).anyMatch(Set.copyOf(tables)::contains)) {
             release();
         }
     }

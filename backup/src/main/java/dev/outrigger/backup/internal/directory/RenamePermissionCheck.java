@@ -23,7 +23,7 @@ final class RenamePermissionCheck {
     private static final long CAP_FOWNER = 1 << 3;
 
     private final MountPoints mounts;
-    private final OptionalInt user;
+    private final Path process;
     private final Path own;
     private final String mountRemedy;
     private final String parentRemedy;
@@ -36,21 +36,19 @@ final class RenamePermissionCheck {
      */
     static RenamePermissionCheck read(Path process, Path own, String mountRemedy, String parentRemedy)
             throws IOException {
-        return new RenamePermissionCheck(
-                MountPoints.read(process), unprivilegedUser(process), own, mountRemedy, parentRemedy);
+        return new RenamePermissionCheck(MountPoints.read(process), process, own, mountRemedy, parentRemedy);
     }
 
-    private RenamePermissionCheck(
-            MountPoints mounts, OptionalInt user, Path own, String mountRemedy, String parentRemedy) {
+    private RenamePermissionCheck(MountPoints mounts, Path process, Path own, String mountRemedy, String parentRemedy) {
         this.mounts = mounts;
-        this.user = user;
+        this.process = process;
         this.own = own;
         this.mountRemedy = mountRemedy;
         this.parentRemedy = parentRemedy;
     }
 
     /** Returns the user of the process; empty if the system does not tell, or the sticky bit does not bind the process. */
-    private static OptionalInt unprivilegedUser(Path process) throws IOException {
+    private OptionalInt unprivilegedUser() throws IOException {
         Path status = process.resolve("status");
         OptionalInt user = OptionalInt.empty();
         for (String line : Files.isReadable(status) ? Files.readAllLines(status, ISO_8859_1) : List.<String>of()) {
@@ -114,8 +112,8 @@ final class RenamePermissionCheck {
     boolean isKeptByStickyBit(Path entry) throws IOException {
         Path parent = entry.resolveSibling("");
         try {
+            OptionalInt user = (attribute(parent, "mode") & STICKY_BIT) == 0 ? OptionalInt.empty() : unprivilegedUser();
             return user.isPresent()
-                    && (attribute(parent, "mode") & STICKY_BIT) != 0
                     && attribute(parent, "uid") != user.getAsInt()
                     && attribute(entry, "uid") != user.getAsInt();
         } catch (NoSuchFileException | UnsupportedOperationException e) {

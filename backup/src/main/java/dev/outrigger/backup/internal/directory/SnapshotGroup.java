@@ -52,6 +52,7 @@ final class SnapshotGroup implements Closeable {
     /** Links the files while the host writes. {@link #take} then finds most links, and takes a sixth of the time. */
     void begin(Path temporary) throws IOException {
         for (LiveTable table : tables) {
+            table.removal.removeWaitingOf(table);
             // The table forgets its changed files even if this snapshot fails, since their copies may not fit.
             staleFiles.put(table, table.staleFiles.take());
             SnapshotLinkDirectory links = new SnapshotLinkDirectory(Files.createTempDirectory(temporary, ""));
@@ -111,8 +112,10 @@ final class SnapshotGroup implements Closeable {
             FileCopier copier = tables.get(0).newCopier(temporary);
             return take(section, SnapshotContext.begin(open, temporary, copiesAll, copier));
         });
+        LiveTable.shareMappings(tables);
         for (LiveTable table : tables) {
-            if (snapshots.get(table.name) instanceof DirectorySnapshot) {
+            if (snapshots.get(table.name) instanceof DirectorySnapshot taken) {
+                table.removal.expect(taken.links());
                 begun.remove(table);
                 table.openSnapshots.incrementAndGet();
             }

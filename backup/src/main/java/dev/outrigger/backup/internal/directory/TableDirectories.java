@@ -50,6 +50,7 @@ public final class TableDirectories implements BackupSource, RestoreTarget, Clos
     private final DataDirectory data;
     private final Map<TableName, LiveTable> liveTables = new ConcurrentHashMap<>();
     private final LockSafeFileCloser guard;
+    private final SnapshotRemoval removal;
     private final TableCloser closer;
     private final CheckpointSnapshots checkpoints;
     private final StagingDirectory staging;
@@ -80,6 +81,7 @@ public final class TableDirectories implements BackupSource, RestoreTarget, Clos
         this.settings = settings;
         this.data = data;
         this.guard = LockSafeFileCloser.of(settings.process, data.realOwn);
+        this.removal = new SnapshotRemoval(guard);
         this.closer = new TableCloser(settings, data);
         this.checkpoints = new CheckpointSnapshots(settings, this::isRejected);
         this.staging = data.staging;
@@ -116,6 +118,7 @@ public final class TableDirectories implements BackupSource, RestoreTarget, Clos
         if (lock.isPresent()) {
             lock.get().close();
         }
+        removal.removeWaiting();
         guard.release();
         LogQueue.flush();
     }
@@ -126,7 +129,7 @@ public final class TableDirectories implements BackupSource, RestoreTarget, Clos
 
     private LiveTable live(TableName table) throws IOException {
         Path directory = data.directory(table);
-        return liveTables.computeIfAbsent(table, name -> new LiveTable(name, directory, data, guard));
+        return liveTables.computeIfAbsent(table, name -> new LiveTable(name, directory, data, guard, removal));
     }
 
     @Override
