@@ -20,31 +20,32 @@ final class LinuxFileSystemSync implements FileSystemSync {
     private static final Set<String> SUPPORTED_TYPES = Set.of("btrfs", "ext4", "xfs");
     private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\D.*");
 
+    private final Path directory;
     private final int descriptor;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private LinuxFileSystemSync(int descriptor) {
+    private LinuxFileSystemSync(Path directory, int descriptor) {
+        this.directory = directory;
         this.descriptor = descriptor;
     }
 
     /**
      * Opens the file system of a directory. Called before the files are written.
      *
-     * @return empty if the file system is not supported, or the host has no JNA
+     * @return empty if the operating system is not supported, or the host has no JNA
      */
     static Optional<FileSystemSync> of(Path directory) {
         try {
-            return isReliable(directory) ? Optional.of(open(directory)) : Optional.empty();
+            return isSupported(directory) ? Optional.of(open(directory)) : Optional.empty();
         } catch (IOException | RuntimeException | Error e) {
             return Optional.empty(); // Then each file is forced by itself, which also reports an error of the disk.
         }
     }
 
-    private static boolean isReliable(Path directory) throws IOException {
+    private static boolean isSupported(Path directory) {
         return System.getProperty("os.name").equals("Linux")
                 && reportsWriteErrors(System.getProperty("os.version"))
-                && directory.getFileSystem().equals(FileSystems.getDefault())
-                && SUPPORTED_TYPES.contains(Files.getFileStore(directory).type());
+                && directory.getFileSystem().equals(FileSystems.getDefault());
     }
 
     static boolean reportsWriteErrors(String kernel) {
@@ -61,7 +62,16 @@ final class LinuxFileSystemSync implements FileSystemSync {
         if (descriptor < 0) {
             throw failure("open");
         }
-        return new LinuxFileSystemSync(descriptor);
+        return new LinuxFileSystemSync(directory, descriptor);
+    }
+
+    @Override
+    public boolean isReliable() {
+        try {
+            return SUPPORTED_TYPES.contains(Files.getFileStore(directory).type());
+        } catch (IOException | RuntimeException e) {
+            return false;
+        }
     }
 
     @Override

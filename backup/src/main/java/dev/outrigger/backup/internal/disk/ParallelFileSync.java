@@ -42,6 +42,7 @@ public final class ParallelFileSync implements AutoCloseable {
     private final Semaphore largeFiles = new Semaphore(MAX_LARGE_FILES);
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
     private int singleSyncs;
+    private boolean batches;
     private int batched;
     private volatile boolean stopped;
 
@@ -68,7 +69,10 @@ public final class ParallelFileSync implements AutoCloseable {
      */
     public void add(String name) throws IOException {
         rethrowFailure();
-        if (fileSystem.isEmpty() || singleSyncs < MAX_SINGLE_SYNCS) {
+        if (singleSyncs == MAX_SINGLE_SYNCS && !batches) {
+            batches = fileSystem.filter(FileSystemSync::isReliable).isPresent();
+        }
+        if (!batches) {
             singleSyncs++;
             forceInBackground(name, () -> {});
         } else {

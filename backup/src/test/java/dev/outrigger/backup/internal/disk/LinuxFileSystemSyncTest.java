@@ -26,7 +26,7 @@ class LinuxFileSystemSyncTest {
     private Path directory;
 
     @Test
-    void existsIfItIsReliable() throws Exception {
+    void isReliableOnlyOnKnownFileSystems() throws Exception {
         boolean reliable = System.getProperty("os.name").equals("Linux")
                 && LinuxFileSystemSync.reportsWriteErrors(System.getProperty("os.version"))
                 && Set.of("btrfs", "ext4", "xfs")
@@ -56,13 +56,15 @@ class LinuxFileSystemSyncTest {
     }
 
     @Test
-    void doesNotExistForAnotherFileSystem() throws Exception {
+    void isNotUsedForAnotherFileSystem() throws Exception {
         Path zip = directory.resolve("f.zip");
         try (FileSystem inside = FileSystems.newFileSystem(zip, Map.of("create", "true"))) {
             assertThat(LinuxFileSystemSync.of(inside.getPath("/"))).isEmpty();
         }
         assumeTrue(Files.isDirectory(DESCRIPTORS), "there is no /proc");
-        assertThat(LinuxFileSystemSync.of(DESCRIPTORS)).isEmpty();
+        try (Opened opened = new Opened(DESCRIPTORS)) {
+            assertThat(opened.is()).isFalse();
+        }
     }
 
     @ParameterizedTest
@@ -101,7 +103,7 @@ class LinuxFileSystemSyncTest {
         }
 
         boolean is() {
-            return fileSystem.isPresent();
+            return fileSystem.filter(FileSystemSync::isReliable).isPresent();
         }
 
         void sync() throws IOException {

@@ -113,8 +113,24 @@ class ParallelFileSyncTest {
             disk.await();
         }
 
+        assertThat(fileSystem.questions).isZero();
         assertThat(fileSystem.syncs).hasValue(0);
         assertThat(fileSystem.closes).hasValue(1);
+    }
+
+    @Test
+    void onAnUnreliableFileSystemAllFilesAreForcedOneByOne() throws Exception {
+        fileSystem.isReliable = false;
+        try (ParallelFileSync disk = new ParallelFileSync(directory, Optional.of(fileSystem))) {
+            for (int i = 0; i < 110; i++) {
+                disk.add("");
+            }
+            disk.add("missing");
+
+            assertThatThrownBy(disk::await).isInstanceOf(NoSuchFileException.class);
+        }
+        assertThat(fileSystem.questions).isOne();
+        assertThat(fileSystem.syncs).hasValue(0);
     }
 
     @Test
@@ -177,6 +193,14 @@ class ParallelFileSyncTest {
         private final AtomicInteger syncs = new AtomicInteger();
         private final AtomicInteger closes = new AtomicInteger();
         private volatile @Nullable IOException failure;
+        private boolean isReliable = true;
+        private int questions;
+
+        @Override
+        public boolean isReliable() {
+            questions++;
+            return isReliable;
+        }
 
         @Override
         public void sync() throws IOException {
