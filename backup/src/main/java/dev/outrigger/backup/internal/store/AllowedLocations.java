@@ -6,9 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -54,9 +55,10 @@ public final class AllowedLocations {
      */
     public Path resolve(FileLocation location) throws IOException {
         // Each root is read once, so that a disk that goes away in this moment is not taken for a bad link.
-        List<Path> around = requireRootsAround(location);
-        Path directory = toRealPath(location);
-        if (around.stream().anyMatch(directory::startsWith)) {
+        Map<FileLocation, Path> around = requireRootsAround(location);
+        Path ofRoot = around.get(location);
+        Path directory = ofRoot == null ? toRealPath(location) : ofRoot;
+        if (around.values().stream().anyMatch(directory::startsWith)) {
             return directory;
         }
         for (FileLocation root : fileRoots().toList()) {
@@ -68,11 +70,11 @@ public final class AllowedLocations {
     }
 
     /** Returns the real paths of the roots that contain a location by its name. Fails if one is missing. */
-    private List<Path> requireRootsAround(FileLocation location) throws IOException {
-        List<Path> around = new ArrayList<>();
+    private Map<FileLocation, Path> requireRootsAround(FileLocation location) throws IOException {
+        Map<FileLocation, Path> around = new HashMap<>();
         // This includes a root below another root: the first write would create it on the wrong disk.
         for (FileLocation root : fileRoots().filter(r -> r.contains(location)).toList()) {
-            around.add(realDirectory(root)
+            around.put(root, realDirectory(root)
                     .orElseThrow(() -> new StoreException(
                             Kind.WAIT,
                             "The directory " + root.directory() + " for backups does not exist or cannot be entered.",

@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.store;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.File;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -108,6 +109,9 @@ public record FileLocation(String encodedPath) implements Location {
 
     /** Only a URI gives the JDK bytes, whatever the locale, and only there may a slash precede a drive of Windows. */
     private static Path directoryOf(String encodedPath) {
+        if (File.separatorChar == '/' && encodedPath.indexOf('%') < 0) {
+            return Path.of(encodedPath); // Visible ASCII needs none, and each request to the store asks for this path.
+        }
         return Path.of(URI.create(PREFIX + encode(encodedPath, NOT_IN_URI)));
     }
 
