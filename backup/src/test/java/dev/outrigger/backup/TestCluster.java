@@ -62,6 +62,9 @@ final class TestCluster implements AutoCloseable {
     final Map<Integer, Set<String>> replicas = new ConcurrentHashMap<>();
     final Map<String, Node> nodes = new LinkedHashMap<>();
     final Set<String> members = ConcurrentHashMap.newKeySet();
+    Map<TableName, Set<Integer>> shardsByTable = SHARDS;
+    Duration pollInterval = Duration.ofMillis(20);
+
     private final Path directory;
     private final UnaryOperator<BackupsBuilder> settings;
 
@@ -126,7 +129,7 @@ final class TestCluster implements AutoCloseable {
                     .root("s3://bucket")
                     .clock(clock)
                     .nanoTime(clock)
-                    .peerClient(TestCluster.this::deliver, Duration.ofMillis(20))
+                    .peerClient(TestCluster.this::deliver, pollInterval)
                     .opener(location -> {
                         roots.check(location);
                         return store;
@@ -209,12 +212,12 @@ final class TestCluster implements AutoCloseable {
 
         @Override
         public List<TableName> tables() {
-            return List.copyOf(SHARDS.keySet());
+            return List.copyOf(shardsByTable.keySet());
         }
 
         @Override
         public Set<Integer> shards(TableName table) {
-            return SHARDS.getOrDefault(table, Set.of());
+            return shardsByTable.getOrDefault(table, Set.of());
         }
 
         @Override

@@ -295,7 +295,12 @@ final class HttpMemberClient implements MemberClient {
 
     @Override
     public void pause() throws InterruptedException {
-        Thread.sleep(cluster.pollInterval().toMillis());
+        pause(cluster.pollInterval());
+    }
+
+    @Override
+    public void pause(Duration limit) throws InterruptedException {
+        Thread.sleep(Math.min(limit.toMillis(), cluster.pollInterval().toMillis()));
     }
 
     private static String field(JsonObject json, String name) throws IOException {

@@ -92,6 +92,11 @@ public interface MemberClient {
      */
     void pause() throws InterruptedException;
 
+    /** Waits for the next poll, if possible for no longer than a limit. */
+    default void pause(Duration limit) throws InterruptedException {
+        pause();
+    }
+
     /** The progress of a request. */
     sealed interface Progress {}
 

@@ -58,6 +58,9 @@ final class ShardAssignments {
     /** Well below the interval of renewals. */
     private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofMillis(500);
 
+    /** Tables are written one after the other, so a small one must not cost a whole interval of polls. The pauses grow by half. */
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
+
     private final MemberClient members;
     private final TableName table;
 
@@ -219,7 +222,7 @@ final class ShardAssignments {
             throws IOException, InterruptedException, MemberFailedException {
         Retries.Condition renewal = control.retries().onlyWhile(KEEP_ALIVE_INTERVAL, this::keepAlive);
         try (renewal) {
-            while (!isDone()) {
+            for (Duration pause = FIRST_PAUSE; !isDone(); pause = longer(pause)) {
                 control.throwIfStopped();
                 for (EndedAssignment ended : poll()) {
                     if (ended.result().isEmpty()) {
@@ -243,7 +246,7 @@ final class ShardAssignments {
                                         + member.value() + ". The log of that member has any errors."),
                                 control::resumed);
                 if (!isDone()) {
-                    members.pause();
+                    members.pause(pause);
                 }
             }
         } finally {
@@ -251,6 +254,10 @@ final class ShardAssignments {
             assignments.forEach(
                     assignment -> assignment.jobId.ifPresent(job -> members.cancel(assignment.member, job)));
         }
+    }
+
+    private Duration longer(Duration pause) {
+        return pause.compareTo(members.memberTimeout()) < 0 ? pause.plus(pause.dividedBy(2)) : pause;
     }
 
     /**
