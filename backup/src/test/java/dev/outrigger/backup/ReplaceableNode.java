@@ -121,7 +121,7 @@ final class ReplaceableNode implements AutoCloseable {
                 ? restore.tables()
                 : Stream.of(moved).map(TableName::new).toList()) {
             TestFiles.write(data.resolve(table.value()).resolve("rows"), "from the tool");
-            Files.writeString(marker(table.value()), restore.marker());
+            Files.writeString(marker(table.value()), restore.marker(table));
         }
         return restore;
     }

@@ -20,11 +20,14 @@ import java.util.Optional;
  * <p>The marker is the file {@value #FILE}, which all releases leave out of backups. After a restore by a node, that file has only the id of
  * the restore. The tool adds a second line with this record, and the node removes that line when it has learned of the restore.
  *
+ * <p>Only the markers of the first tables list all tables, since the lists would otherwise grow with the square of their number. The others
+ * have version 2, which is version 1 without that list.
+ *
  * @param time when the tool began, by its own clock
  * @param location as the tool has reached it, which can differ from the node's name for it
  * @param backup the id of the backup
  * @param backupTime tells the backup from one with the same id at another location
- * @param tables all tables of the restore
+ * @param tables all tables of the restore; none if the record comes from a marker that does not list them
  */
 public record ToolRestore(
         RestoreId restore,
@@ -38,21 +41,38 @@ public record ToolRestore(
     /** The name of the file in a restored table. */
     public static final String FILE = ".outrigger-restore";
 
-    private static final int FORMAT_VERSION = 1;
+    /** The number of markers that list all tables. One is enough for the node, but tables can be lost or replaced before it starts. */
+    public static final int LISTING_MARKERS = 16;
+
+    private static final int VERSION_WITH_TABLES = 1;
+    private static final int VERSION_WITHOUT_TABLES = 2;
 
     public ToolRestore {
         tables = List.copyOf(tables);
     }
 
-    /** Returns the content of the marker. */
+    /** Returns the content of a marker that lists all tables. */
     public String marker() {
-        byte[] fields = JsonWriter.object(json -> json.field("format_version", FORMAT_VERSION)
-                .field("time", time)
-                .field("location", location)
-                .field("backup_id", backup)
-                .field("backup_time", backupTime)
-                .field("encrypted", isEncrypted)
-                .strings("tables", tables.stream().map(TableName::value).toList()));
+        return marker(true);
+    }
+
+    /** Returns the content of the marker of a table. */
+    public String marker(TableName table) {
+        return marker(tables.stream().limit(LISTING_MARKERS).anyMatch(table::equals));
+    }
+
+    private String marker(boolean listsTables) {
+        byte[] fields = JsonWriter.object(json -> {
+            json.field("format_version", listsTables ? VERSION_WITH_TABLES : VERSION_WITHOUT_TABLES)
+                    .field("time", time)
+                    .field("location", location)
+                    .field("backup_id", backup)
+                    .field("backup_time", backupTime)
+                    .field("encrypted", isEncrypted);
+            if (listsTables) {
+                json.strings("tables", tables.stream().map(TableName::value).toList());
+            }
+        });
         return restore.value() + "\n" + new String(fields, UTF_8);
     }
 
@@ -74,7 +94,8 @@ public record ToolRestore(
         }
         try {
             JsonObject json = JsonReader.object(fields, fields.length);
-            if (json.longValue("format_version") != FORMAT_VERSION) {
+            long version = json.longValue("format_version");
+            if (version != VERSION_WITH_TABLES && version != VERSION_WITHOUT_TABLES) {
                 throw new IOException("A later version of the backup tool has written the record of this restore");
             }
             return Optional.of(new ToolRestore(

@@ -56,6 +56,7 @@ public record UnfinishedRestore(
             }
             return Optional.of(new UnfinishedRestore(
                     ToolRestore.parse(parts.length > 1 ? parts[1] : "")
+                            .filter(restore -> !restore.tables().isEmpty())
                             .orElseThrow(() -> new IOException("The record of the backup tool's restore is cut off")),
                     json.optionalString("writer"),
                     json.optionalBoolean("replaces").orElse(false),

@@ -34,7 +34,7 @@ public final class ToolRestoreMarkers {
     /** The markers that have a record, with the id of their restore. */
     private final Map<RestoreMarkerFile, String> uncut = new LinkedHashMap<>();
 
-    /** The records that can be read. */
+    /** The records that can be read, each with its tables if any marker lists them. */
     private final Map<String, ToolRestore> records = new HashMap<>();
 
     private ToolRestoreMarkers() {}
@@ -88,7 +88,8 @@ public final class ToolRestoreMarkers {
         }
         uncut.put(file, restore);
         try {
-            if (!records.containsKey(restore)) {
+            ToolRestore known = records.get(restore);
+            if (known == null || known.tables().isEmpty()) {
                 ToolRestore.parse(marker.get()).ifPresent(record -> records.put(restore, record));
             }
         } catch (IOException e) {
@@ -129,8 +130,11 @@ public final class ToolRestoreMarkers {
                 .toList();
     }
 
-    /** Returns the tables of a restore that are here, or that a later restore by the tool has replaced. */
+    /** Returns the tables of a restore that are here, or that are listed as its own and that a later restore by the tool has replaced. */
     Set<TableName> tablesOf(ToolRestore restore) {
+        if (restore.tables().isEmpty()) {
+            return Set.copyOf(tables.getOrDefault(restore.restore().value(), Set.of()));
+        }
         Set<TableName> here = new HashSet<>();
         records.values().stream()
                 .filter(other -> !other.time().isBefore(restore.time()))

@@ -83,14 +83,15 @@ public final class ToolRestores {
             LOG.warn("The record of restore {} by the backup tool names no backup", restore.restore(), e);
             return Optional.empty();
         }
+        boolean isListed = !restore.tables().isEmpty(); // Otherwise the tables with the list are missing.
         LOG.info(
-                "The backup tool has restored backup {} from {}. This node has {} of its {} tables",
+                "The backup tool has restored backup {} from {}. This node has {} of its {}",
                 backup.clientId(),
                 restore.location(),
                 here.size(),
-                restore.tables().size());
+                isListed ? restore.tables().size() + " tables" : "tables, and lacks others");
         return Optional.of(RecordedRestore.byTool(
-                backup, restore.backupTime(), here, restore.time(), here.containsAll(restore.tables())));
+                backup, restore.backupTime(), here, restore.time(), isListed && here.containsAll(restore.tables())));
     }
 
     /** Stores all that the node has learned, unless that is done. No restore may be requested before, or the next start would supersede it. */
