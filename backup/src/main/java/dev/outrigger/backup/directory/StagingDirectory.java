@@ -3,14 +3,13 @@ package dev.outrigger.backup.directory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.outrigger.backup.internal.host.StagedTableAttributes;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.internal.file.DurableFile;
-import dev.outrigger.internal.file.FileModes;
 import dev.outrigger.internal.file.FileTree;
-import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.file.Files;
@@ -27,8 +26,6 @@ import java.util.Set;
  * <p>Safe for use by many threads, by one at a time for each table of a restore.
  */
 public final class StagingDirectory {
-
-    private static final Log LOG = Log.of("outrigger.backup");
 
     private final Path root;
 
@@ -68,13 +65,7 @@ public final class StagingDirectory {
         // Under another name, so that no crash leaves it with the permissions but without the group.
         Path prepared = parent.resolve(".shard-" + shard);
         Files.deleteIfExists(prepared);
-        if (!FileModes.like(replaced).createReplacement(prepared)) {
-            LOG.warn(
-                    "The restored files of table {} stay private, since this process may not give them the group of {}."
-                            + " If that group needs them, add the user of the process to it",
-                    table,
-                    replaced);
-        }
+        StagedTableAttributes.createLike(replaced, prepared, table);
         DurableFile.forceDirectory(prepared);
         Files.move(prepared, directory, StandardCopyOption.ATOMIC_MOVE);
         DurableFile.forceDirectory(parent);

@@ -9,6 +9,7 @@ import static dev.outrigger.backup.internal.host.UnixFileAttributes.STICKY;
 import dev.outrigger.backup.internal.disk.ParallelFileSync;
 import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableDescription;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.internal.file.DurableFile;
 import dev.outrigger.internal.file.FileModes;
 import dev.outrigger.internal.runtime.Log;
@@ -52,6 +53,17 @@ public final class StagedTableAttributes extends SimpleFileVisitor<Path> {
         this.root = root;
         this.replaced = replaced;
         this.diskSync = diskSync;
+    }
+
+    /** Creates the directory of a staged table with the group of the directory that it will replace, which may not exist. */
+    public static void createLike(Path replaced, Path staged, TableName table) throws IOException {
+        if (!FileModes.like(replaced).createReplacement(staged)) {
+            LOG.warn(
+                    "The restored files of table {} stay private, since this process may not give them the group of {}."
+                            + " If that group needs them, add the user of the process to it",
+                    table,
+                    replaced);
+        }
     }
 
     /** Completes a table that will replace a directory, which may not exist. */

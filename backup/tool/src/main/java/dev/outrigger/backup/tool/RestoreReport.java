@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Says how the command {@code restore} has ended, and where data is that was moved aside. Used once. */
 final class RestoreReport {
@@ -32,7 +33,7 @@ final class RestoreReport {
         Optional<Path> aside =
                 Optional.of(RestoreSteps.setAside(tables, restore)).filter(Files::exists);
         List<TableName> kept = new ArrayList<>(tables.tables());
-        kept.removeAll(restore.tables());
+        kept.removeAll(Set.copyOf(restore.tables()));
         output.fields(json -> json.field("result", "restored")
                 .field("backup_id", backup)
                 .field("timestamp", restore.backupTime())

@@ -16,8 +16,10 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -74,7 +76,7 @@ final class RestoreSteps {
             Output output,
             Invocation invocation)
             throws IOException {
-        List<TableName> missing = staged.missing();
+        Set<TableName> missing = staged.missing();
         staged.clear(missing);
         List<BackupPart> shards = BackupPart.of(backup).stream()
                 .filter(part -> part.shard().isPresent()
@@ -84,6 +86,7 @@ final class RestoreSteps {
         PartReader.loadZstd(tables.own());
         PartReader reading = new PartReader(at, backup, shards);
         reading.inParallel(staged.receiver(descriptions, output), invocation);
+        staged.completeBatch(output);
         if (reading.hasFindings()) {
             reading.requireIntact(output);
         }
@@ -109,16 +112,26 @@ final class RestoreSteps {
         for (Path interrupted : tables.revertInterrupted()) {
             moveAside(interrupted, ".interrupted-" + interrupted.getFileName());
         }
+        List<TableName> waiting = new ArrayList<>();
         for (TableName table : restore.tables()) {
             if (!tables.isInPlace(restore.restore(), table)) {
-                Path directory = tables.directory(table);
-                moveAside(directory, table.value());
-                move(staged.directory(table), directory);
+                waiting.add(table);
             }
         }
-        // An earlier run may have been killed before it forced a rename to the disk.
+        staged.change(waiting, this::putInPlace);
+        // Also if no table has waited: an earlier run may have been killed before it forced its renames to the disk.
         DurableFile.forceDirectory(tables.own().resolveSibling(""));
         end();
+    }
+
+    /** If a crash undoes the last rename, the table is still staged, and the next run moves it again. */
+    private List<Path> putInPlace(TableName table) throws IOException {
+        Path from = staged.directory(table);
+        Path to = tables.directory(table);
+        moveAside(to, table.value());
+        steps.accept("move " + from.getFileName() + " to " + to.getFileName());
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        return List.of();
     }
 
     private void moveAside(Path directory, String name) throws IOException {
@@ -143,13 +156,6 @@ final class RestoreSteps {
         try (Stream<Path> entries = Files.list(path)) {
             return entries.findAny().isEmpty();
         }
-    }
-
-    private void move(Path from, Path to) throws IOException {
-        steps.accept("move " + from.getFileName() + " to " + to.getFileName());
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        DurableFile.forceDirectory(to.resolveSibling(""));
-        DurableFile.forceDirectory(from.resolveSibling(""));
     }
 
     /** Deletes the staged files and the record. Before {@link #finish}, this gives the restore up. */

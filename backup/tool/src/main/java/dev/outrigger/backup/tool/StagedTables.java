@@ -5,7 +5,9 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.util.Objects.requireNonNull;
 
 import dev.outrigger.backup.directory.StagingDirectory;
+import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.directory.StoppedTables;
+import dev.outrigger.backup.internal.disk.ParallelFileSync;
 import dev.outrigger.backup.internal.format.archive.ArchiveDestination;
 import dev.outrigger.backup.internal.host.StagedTableAttributes;
 import dev.outrigger.backup.internal.host.ToolRestore;
@@ -17,33 +19,50 @@ import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.internal.file.DurableFile;
+import dev.outrigger.internal.file.FileFailures;
 import dev.outrigger.internal.file.FileModes;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * The tables of one restore while they wait beside the data. When a table is verified, has its modes and its marker, and is on the disk, the
  * file {@code verified} is written next to it. That file has the number and size of the table's files, so that a later run notices if
- * somebody has deleted some. Used by one thread.
+ * somebody has deleted some.
+ *
+ * <p>Small tables are forced to the disk in batches, since each wait for the disk takes longer than such a table. A run that is killed fetches
+ * its last batch again. Used by one thread at a time.
  */
 final class StagedTables {
 
     private static final String VERIFIED = "verified";
 
+    private static final int BATCH_TABLES = 1_000;
+    private static final long BATCH_BYTES = 64 << 20;
+
     private final ToolRestore restore;
     private final StoppedTables tables;
     private final StagingDirectory staging;
     private final Consumer<String> steps;
+
+    /** The tables that have been read, and have no file {@code verified} yet. */
+    private final Map<TableName, TableDescription> batch = new LinkedHashMap<>();
+
+    private long batchBytes;
 
     StagedTables(ToolRestore restore, StoppedTables tables, Consumer<String> steps) {
         this.restore = restore;
@@ -53,8 +72,8 @@ final class StagedTables {
     }
 
     /** Returns the tables that are neither in place nor completely staged. */
-    List<TableName> missing() throws IOException {
-        List<TableName> missing = new ArrayList<>();
+    Set<TableName> missing() throws IOException {
+        Set<TableName> missing = new LinkedHashSet<>();
         for (TableName table : restore.tables()) {
             if (!tables.isInPlace(restore.restore(), table) && !isVerified(table)) {
                 missing.add(table);
@@ -90,7 +109,7 @@ final class StagedTables {
     }
 
     /** Deletes what is left of these tables, and all that other restores have staged. */
-    void clear(List<TableName> incomplete) throws IOException {
+    void clear(Set<TableName> incomplete) throws IOException {
         Path root = UnfinishedRestore.staging(tables.own());
         tables.leftovers().sweep(tables.own());
         if (!(Files.isDirectory(root) && Files.isReadable(root) && Files.isWritable(root))) {
@@ -113,28 +132,47 @@ final class StagedTables {
         }
     }
 
-    /** Returns what stages the shards that are read. */
+    /** Returns what stages the shards that are read. The caller then calls {@link #completeBatch}. */
     PartReceiver receiver(Map<TableName, TableDescription> descriptions, Output output) {
         return new PartReceiver() {
             @Override
             public synchronized ArchiveDestination destination(BackupPart shard) throws IOException {
-                TableName table = shard.table().name();
-                steps.accept("stage " + table);
-                return ArchiveDestination.directory(
-                        staging.stage(restore.restore(), table, 0, tables.directory(table)));
+                return ArchiveDestination.directory(create(shard.table().name()));
             }
 
             @Override
             public synchronized void ended(BackupPart shard, Optional<DamagedFile> damage) throws IOException {
                 TableName table = shard.table().name();
                 if (damage.isEmpty()) {
-                    complete(table, requireNonNull(descriptions.get(table)), output);
+                    batch.put(table, requireNonNull(descriptions.get(table)));
+                    batchBytes += shard.table().rawBytes();
+                }
+                if (batch.size() >= BATCH_TABLES || batchBytes >= BATCH_BYTES) {
+                    completeBatch(output);
                 }
             }
         };
     }
 
-    private void complete(TableName table, TableDescription description, Output output) throws IOException {
+    /** Forces nothing to the disk yet, since the next run deletes a table that is not verified. */
+    private Path create(TableName table) throws IOException {
+        steps.accept("stage " + table);
+        DurableFile.createDirectories(UnfinishedRestore.staging(tables.own()));
+        FileModes.PRIVATE.createDirectory(staging.table(restore.restore(), table));
+        StagedTableAttributes.createLike(tables.directory(table), directory(table), table);
+        return directory(table);
+    }
+
+    /** Completes the tables that have been read, and notes that they are verified. */
+    void completeBatch(Output output) throws IOException {
+        Map<TableName, TableDescription> read = new LinkedHashMap<>(batch);
+        batch.clear();
+        batchBytes = 0;
+        change(read.keySet(), table -> complete(table, requireNonNull(read.get(table)), output));
+        change(read.keySet(), this::noteVerified);
+    }
+
+    private List<Path> complete(TableName table, TableDescription description, Output output) throws IOException {
         Path directory = directory(table);
         steps.accept("complete " + table);
         long refused = StagedTableAttributes.complete(description, directory, Optional.of(tables.directory(table)));
@@ -142,11 +180,53 @@ final class StagedTables {
             output.note("The file system refuses to set the modes of " + DisplayFormats.count(refused, "file")
                     + " of table " + table + ". Check who may read them.");
         }
-        DurableFile.write(
-                directory.resolve(ToolRestore.FILE), restore.marker().getBytes(UTF_8), FileModes.inStaged(directory));
-        DurableFile.forceDirectory(directory);
+        Path marker = directory.resolve(ToolRestore.FILE);
+        write(marker, restore.marker(table), FileModes.inStaged(directory));
+        return List.of(marker, directory);
+    }
+
+    /** The file need not appear atomically: a part of its text fits no table. */
+    private List<Path> noteVerified(TableName table) throws IOException {
         steps.accept("note that " + table + " is verified");
-        DurableFile.commit(
-                directory.resolveSibling(VERIFIED), measure(directory).getBytes(UTF_8));
+        Path verified = directory(table).resolveSibling(VERIFIED);
+        write(verified, measure(directory(table)), FileModes.PRIVATE);
+        return List.of(verified);
+    }
+
+    private static void write(Path file, String content, FileModes modes) throws IOException {
+        Files.deleteIfExists(file); // An archive can have a file with the name of the marker.
+        try (OutputStream out = Channels.newOutputStream(modes.createFile(file))) {
+            out.write(content.getBytes(UTF_8));
+        } catch (IOException e) {
+            throw FileFailures.at(file, e);
+        }
+    }
+
+    /** Changes the staged files of one table. */
+    @FunctionalInterface
+    interface Change {
+
+        /** Returns the files and directories that must be forced to the disk, apart from the parents of the staged table. */
+        List<Path> apply(TableName table) throws IOException;
+    }
+
+    /** Changes each of some tables, and returns when all changes are on the disk. */
+    void change(Collection<TableName> changed, Change change) throws IOException {
+        if (changed.isEmpty()) {
+            return;
+        }
+        Path root = UnfinishedRestore.staging(tables.own());
+        try (ParallelFileSync disk = new ParallelFileSync(root)) {
+            for (TableName table : changed) {
+                for (Path path : change.apply(table)) {
+                    disk.add(root.relativize(path).toString());
+                }
+                disk.add(root.relativize(staging.table(restore.restore(), table)).toString());
+            }
+            disk.add("");
+            disk.await();
+        } catch (InterruptedException e) {
+            throw Interrupts.restoreFlag(e);
+        }
     }
 }
