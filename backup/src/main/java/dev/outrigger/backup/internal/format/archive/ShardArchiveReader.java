@@ -172,7 +172,7 @@ public final class ShardArchiveReader {
             throws IOException, InterruptedException {
         long offset = archive.rawBytes();
         for (String directory : emptyDirectories.paths()) {
-            offset = ArchiveInput.endOfDirectory(offset, directory);
+            offset = archive.endOfEntry(offset, directory + "/", 0);
         }
         List<ArchivedFile> list = document.files();
         while (extractSelectedOfGroup(list, offset, paths)) {
@@ -195,7 +195,7 @@ public final class ShardArchiveReader {
         long offset = start;
         for (ArchivedFile file : list) {
             String name = file.name().value();
-            long end = archive.endOfFile(offset, name, file.bytes());
+            long end = archive.endOfEntry(offset, name, file.bytes());
             if (paths.contains(name)) {
                 extract(skipToEntry(name, offset, end), files, found);
             }

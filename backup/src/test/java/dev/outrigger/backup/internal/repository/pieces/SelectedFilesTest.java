@@ -117,7 +117,7 @@ class SelectedFilesTest {
         }
         add("grün", 20_000);
         add("数据/文件/😀", 3);
-        add(("ü".repeat(100) + "/").repeat(15) + "deep", 20_000);
+        add(("ü".repeat(100) + "/").repeat(3) + "deep", 20_000);
         add("\uFFFD", 20_000);
         add("😀", 20_000);
         write();
@@ -151,13 +151,13 @@ class SelectedFilesTest {
 
     @Test
     void onlyTheListsUpToThatOfTheFileAreRead() throws Exception {
-        // Long names make short batches.
-        IntStream.range(1_000, 4_000).forEach(i -> add(("x".repeat(200) + "/").repeat(2) + i, 10));
+        // Names of this length make three batches.
+        IntStream.range(10_000, 18_000).forEach(i -> add("x".repeat(90) + i, 10));
         write();
         List<String> paths = List.copyOf(contents.keySet());
         String first = paths.getFirst();
         String endOfBatch = entries.get(entries.indexOf(entry(CHECKSUMS, 0)) - 1).name();
-        String middle = paths.get(1_500);
+        String middle = paths.get(5_000);
         String last = paths.getLast();
         Entry[] toSecondBatch = {entry(HEADER, 0), entry(CHECKSUMS, 0), entry(LIST, 0)};
 

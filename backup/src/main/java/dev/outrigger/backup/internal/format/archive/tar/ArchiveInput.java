@@ -26,7 +26,6 @@ public final class ArchiveInput implements AutoCloseable {
 
     private final long expectedRawBytes;
     private final CompressedInput stored;
-    private final TarHeaderEncoder layout = new TarHeaderEncoder();
 
     // Replaced when data is skipped.
     private ZstdInputStreamNoFinalizer zstd;
@@ -64,21 +63,17 @@ public final class ArchiveInput implements AutoCloseable {
     }
 
     /**
-     * Returns where the content of a file ends in a tar that {@link ArchiveOutput} has written. Reads nothing.
+     * Returns where the content of an entry ends in a tar that {@link ArchiveOutput} has written. Reads nothing.
      *
      * @param after where the content of the previous entry ends
+     * @param name that of a directory ends with a slash
      */
-    public long endOfFile(long after, String name, long bytes) throws IOException {
-        long content = nextBlock(after) + layout.header(name, bytes).length;
+    public long endOfEntry(long after, String name, long bytes) throws CorruptArchiveException {
+        long content = nextBlock(after) + TarHeaderEncoder.headerBytes(name, bytes);
         if (content < 0 || bytes > expectedRawBytes - content) {
             throw new CorruptArchiveException("the archive lists more bytes than the recorded " + expectedRawBytes);
         }
         return content + bytes;
-    }
-
-    /** Returns where the entry of a directory ends. See {@link #endOfFile}. */
-    public static long endOfDirectory(long after, String name) throws IOException {
-        return nextBlock(after) + TarHeaderEncoder.directoryHeader(name).length;
     }
 
     private static long nextBlock(long offset) {

@@ -36,15 +36,30 @@ final class TarHeaderEncoder {
      * the array.
      */
     byte[] header(String name, long bytes) throws IOException {
-        boolean fits = EntryName.isAscii(name)
-                && name.length() <= TarHeader.MAX_NAME_BYTES
-                && bytes <= TarHeader.MAX_FILE_BYTES;
-        if (!fits) {
+        if (headerBytes(name, bytes) > TarHeader.BYTES) {
             return buildWithLibrary(name, bytes);
         }
         System.arraycopy(EMPTY_HEADER, 0, block, 0, block.length);
         TarHeader.fill(block, name, bytes);
         return block;
+    }
+
+    /** Returns the length of a header. It does not create one, since the library takes a time that grows with the square of a long name. */
+    static int headerBytes(String name, long bytes) {
+        boolean nameFits = EntryName.isAscii(name) && name.length() <= TarHeader.MAX_NAME_BYTES;
+        int records = (nameFits ? 0 : paxRecordBytes("path=" + name))
+                + (bytes <= TarHeader.MAX_FILE_BYTES ? 0 : paxRecordBytes("size=" + bytes));
+        return records == 0 ? TarHeader.BYTES : (2 + Math.ceilDiv(records, TarHeader.BYTES)) * TarHeader.BYTES;
+    }
+
+    /** A record has its own length in decimal digits, a space, the text and a line feed. */
+    private static int paxRecordBytes(String text) {
+        int rest = text.getBytes(UTF_8).length + 2;
+        return rest + digits(rest + digits(rest));
+    }
+
+    private static int digits(int number) {
+        return Integer.toString(number).length();
     }
 
     static byte[] directoryHeader(String name) throws IOException {

@@ -39,17 +39,16 @@ class TarHeaderEncoderTest {
 
     /** A reader computes from these lengths where a stored piece has a file, so no release of the library may change them. */
     @Test
-    void theLengthsOfHeadersAreThoseInStoredBackups() throws Exception {
-        TarHeaderEncoder layout = new TarHeaderEncoder();
-
-        assertThat(layout.header("n".repeat(99), 077777777777L)).hasSize(512);
-        assertThat(layout.header("n".repeat(100), 1)).hasSize(1_536);
-        assertThat(layout.header("grün", 1)).hasSize(1_536);
-        assertThat(layout.header("a", 0100000000000L)).hasSize(1_536);
-        assertThat(layout.header("n".repeat(502), 1)).hasSize(1_536);
-        assertThat(layout.header("n".repeat(503), 1)).hasSize(2_048);
-        assertThat(TarHeaderEncoder.directoryHeader("n".repeat(98))).hasSize(512);
-        assertThat(TarHeaderEncoder.directoryHeader("n".repeat(99))).hasSize(1_536);
+    void theComputedLengthOfAHeaderIsThatOfTheLibrarysHeader() throws Exception {
+        // Around the lengths at which a name needs a record, and the records need a further block or digit.
+        for (int length : new int[] {1, 98, 99, 100, 482, 483, 484, 485, 500, 501, 502, 503, 989, 990, 1_013, 1_014}) {
+            for (String name : List.of("n".repeat(length), "ü" + "n".repeat(length))) {
+                for (long bytes : new long[] {077777777777L, 0100000000000L}) {
+                    assertThat(byLibrary(name, bytes)).hasSize(TarHeaderEncoder.headerBytes(name, bytes));
+                }
+                assertThat(TarHeaderEncoder.directoryHeader(name)).hasSize(TarHeaderEncoder.headerBytes(name + "/", 0));
+            }
+        }
     }
 
     private static byte[] byLibrary(String name, long bytes) throws IOException {
