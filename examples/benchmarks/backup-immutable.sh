@@ -1,8 +1,8 @@
-# The parts "files", "log" and "files-bucket" of "backup.sh --incremental", which reads this file: later backups of immutable files beside restic,
-# and in the bucket also of 1,024 small shards and of 256 directories. README.md describes the method.
+# The parts "files", "log" and "files-bucket" of "backup.sh --incremental", which reads this file: later backups of immutable files beside restic.
+# README.md describes the method.
 #
 #   PARTS="files log files-bucket" MEBIBYTES=1024 TURNS=9 RESTARTS=3 DELAY_MS=20 examples/benchmarks/backup.sh --incremental
-#   PARTS=files-bucket CASES="files shards directories" EARLIER=../earlier EARLIER_TURNS=3 examples/benchmarks/backup.sh --incremental
+#   PARTS=files-bucket CASES="files log" EARLIER=../earlier EARLIER_TURNS=3 examples/benchmarks/backup.sh --incremental
 #
 # EARLIER is a built checkout of an earlier release. Each case then runs with its library too.
 # Needs free space for 3.5 times the data. Prints its figures before it restores and compares the last backup, unless RESTORE=no.
@@ -10,14 +10,24 @@
 # shellcheck shell=bash disable=SC2154,SC2034 # backup.sh sets and reads the variables
 
 earlier_jar=${EARLIER:+$EARLIER/examples/benchmarks/target/benchmarks.jar}
-cases=${CASES:-files shards directories}
+# The node is that of this checkout. The manifest of the earlier jar names the library.
+earlier_class_path=examples/benchmarks/target/classes:$earlier_jar
+cases=${CASES:-files}
+
+# Checks that the earlier release, if there is one, has these files.
+require_earlier() {
+    local file
+    for file in "$@"; do
+        [[ -z $earlier_jar || -f $file ]] || fail "EARLIER: $file is missing (expected: a checkout after 'mvn -DskipTests package')"
+    done
+}
 
 require_cases() {
     local name
     for name in $cases; do
-        [[ $name =~ ^(files|log|shards|directories)$ ]] || fail "CASES: $name (expected: files, log, shards or directories)"
+        [[ $name =~ ^(files|log)$ ]] || fail "CASES: $name (expected: files or log)"
     done
-    [[ -z $earlier_jar || -f $earlier_jar ]] || fail "EARLIER: $EARLIER (expected: a checkout after 'mvn -DskipTests package')"
+    require_earlier "$earlier_jar"
     ((${TURNS:-9} + ${RESTARTS:-3} < 100)) || fail "TURNS and RESTARTS: ${TURNS:-9} and ${RESTARTS:-3} (expected: at most 99 together)"
     ((${EARLIER_TURNS:-1} >= 1 && ${EARLIER_TURNS:-1} < 100)) || fail "EARLIER_TURNS: $EARLIER_TURNS (expected: 1 to 99)"
 }
@@ -63,7 +73,7 @@ judge_files() {
             if (count["restarted"]) row("first after a restart", "restarted")
             if (count["earlier-later"]) row("earlier release, later", "earlier-later")
             ratio("bytes read by a later backup : the data", median("later", READ) / bytes, bucket || workload != "files" ? 0 : 0.06)
-            ratio("time, later : restic", median("later", TIME) / median("restic-later", TIME), !bucket ? 0.8 : workload == "shards" ? 6 : workload == "directories" ? 4 : 1.6)
+            ratio("time, later : restic", median("later", TIME) / median("restic-later", TIME), bucket ? 1.6 : 0.8)
             if (count["restarted"]) {
                 ratio("time, first after a restart : restic", median("restarted", TIME) / median("restic-later", TIME), bucket ? 3.3 : 1.9)
             }
@@ -107,37 +117,20 @@ restarted_series() {
     done
 }
 
-# The node is that of this checkout. The manifest of the earlier jar names the library.
 earlier_series() {
-    local class_path=examples/benchmarks/target/classes:$earlier_jar
+    local class_path=$earlier_class_path
     files_series earlier- "${EARLIER_TURNS:-$turns}"
     end_node
 }
 
-# DirectoryTables restores in place, so the tables make way.
-restore_directories() {
-    local backup_id=$1
-    mkdir "$work/restored"
-    mv "$work"/data/* "$work/restored"
-    order_restore
-    diff -r --exclude='*.outrigger*' "$work/data" "$work/restored" >&2 || fail "backup $1: other files"
-}
-
-restore_last() {
-    local last=turn-$((turns + restarts))
-    if [[ $workload == directories ]]; then restore_directories "$last"; else node_restore restore "$last" >/dev/null; fi
-}
-
-# Measures the workload $1 with $2 shards of $3 bytes and by default $4 turns and $5 restarts, in a directory, or in the bucket if that is the location.
+# Measures the workload $1 with $2 bytes in a directory, or in the bucket if that is the location.
 measure_case() {
-    local workload=$1 turns=${TURNS:-$4} restarts=$(($5 ? ${RESTARTS:-$5} : 0)) restic='' began=$SECONDS restic_cache=(--cache-dir "$work/restic-cache")
-    # A snapshot with hard links changes the ctime.
-    if [[ $1 == directories ]]; then local restic_backup_options=(--ignore-ctime --exclude '*.outrigger*'); fi
-    describe_load "$2" "$3" "$2"
+    local workload=$1 turns=${TURNS:-9} restarts=${RESTARTS:-3} restic='' began=$SECONDS restic_cache=(--cache-dir "$work/restic-cache")
+    describe_load 4 $(($2 / 4)) 4
     remove_workload
     require_space $((load_bytes * 7 / 2))
     echo "incremental${keys[0]:+, encrypted}, $1 in a $([[ -n $location ]] && echo bucket || echo directory):" \
-        "$((load_bytes / mib)) MiB in $2 directories, of which 1 % changes in each of $turns turns"
+        "$((load_bytes / mib)) MiB in $shard_count directories, of which 1 % changes in each of $turns turns"
     {
         if [[ -n $earlier_jar ]]; then earlier_series; fi
         files_series '' "$turns"
@@ -146,19 +139,18 @@ measure_case() {
     judge_files
     echo "  this took $((SECONDS - began)) s"
     if [[ ${RESTORE:-yes} != no ]]; then
-        without_delay restore_last
+        without_delay node_restore restore "turn-$((turns + restarts))" >/dev/null
         echo "  the last backup restores the same files ($((SECONDS - began)) s in all)"
     fi
     end_node TERM # A profiler writes its file when the JVM exits.
 }
 
-measure_files() { measure_case files 4 $(($1 / 4)) 9 3; }
+measure_files() { measure_case files "$1"; }
 
-measure_log() { measure_case log 4 $(($1 / 4)) 9 3; }
+measure_log() { measure_case log "$1"; }
 
 measure_cases() {
-    local name used='' directories=256
-    if [[ $mode == --smoke ]]; then directories=2; fi
+    local name used=''
     for name in $cases; do
         # restic would load the index of the earlier cases.
         if [[ -n $used && $mode != --smoke ]]; then
@@ -166,11 +158,7 @@ measure_cases() {
             in_restic init
         fi
         used=yes
-        case $name in
-            files | log) "measure_$name" "$1" ;;
-            shards) measure_case shards $((4 * directories)) 65536 3 0 ;;
-            directories) measure_case directories "$directories" 65536 3 0 ;;
-        esac
+        measure_case "$name" "$1"
     done
 }
 

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Compares backup and restore of a node's table with tar and zstd on the same disk: "tar -I 'zstd -3 -T2'" and "zstd -dc | tar x". The node
 # is called over HTTP, with a heap of 64 MiB. README.md describes the method. Needs JDK 25, Maven, curl, tar, zstd, age and restic.
-# --incremental and --smoke also need GNU time, haproxy and weed (SeaweedFS).
+# --incremental, --many and --smoke also need GNU time, haproxy and weed (SeaweedFS).
 #
 #   examples/benchmarks/backup.sh                1 GiB in 64 files as 1, 4 and 64 shards, plain and encrypted, and 20,000 small files
 #   examples/benchmarks/backup.sh --encrypted    only the encrypted case, beside "tar | zstd | age" and restic
 #   examples/benchmarks/backup.sh --incremental  series in a directory and in a bucket, beside full backups and restic: see README.md
+#   examples/benchmarks/backup.sh --many         many small shards, many tables and many backups, and one extracted file: see README.md
 #   examples/benchmarks/backup.sh --small        only the 20,000 small files
 #   examples/benchmarks/backup.sh --huge         10 GiB of generated data, without tar
 #   examples/benchmarks/backup.sh --probes       /health/quick every 5 ms, with and without backups
@@ -14,6 +15,8 @@
 # Exits with status 1 if a median ratio of the warm node exceeds its limit, or restored data differs. BUILD=no uses the classes of the last run.
 #
 #   ROUNDS=5 TURNS=5 SHARDS="1 4 64" WARM_UPS=3 DIRECTORY=/var/tmp JAVA=java JAVA_OPTIONS="-Xmx64m -XX:+UseSerialGC" examples/benchmarks/backup.sh
+#
+# shellcheck disable=SC2317 # Most functions are called through a variable or a trap.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
@@ -40,6 +43,7 @@ restic_repository=
 source examples/benchmarks/backup-encrypted.sh
 source examples/benchmarks/backup-incremental.sh
 source examples/benchmarks/backup-immutable.sh
+source examples/benchmarks/backup-many.sh
 source examples/benchmarks/backup-stores.sh
 source examples/benchmarks/delayed-bucket.sh
 
@@ -125,15 +129,17 @@ order_backup() {
     if [[ $answer != *'"status":"completed"'* ]]; then fail "backup: $answer"; fi
 }
 
-order_restore() {
-    local answer job
-    answer=$(post /restore "$(order)")
+# Waits for the job that the answer $2 names. $1 says what it does.
+await_job() {
+    local answer=$2 job
     job=$(sed -n 's/.*"job_id":"\([^"]*\)".*/\1/p' <<<"$answer")
-    if [[ -z $job ]]; then fail "restore: $answer"; fi
+    if [[ -z $job ]]; then fail "$1: $answer"; fi
     curl --silent --no-buffer --max-time 900 "$base/api/v1/jobs/$job/events" >"$work/events"
     answer=$(curl --silent "$base/api/v1/jobs/$job")
-    if [[ $answer != *'"state":"completed"'* ]]; then fail "restore: $answer"; fi
+    if [[ $answer != *'"state":"completed"'* ]]; then fail "$1: $answer"; fi
 }
+
+order_restore() { await_job restore "$(post /restore "$(order)")"; }
 
 cpu_ms() { awk -v tick="$(getconf CLK_TCK)" '{ print ($14 + $15) * 1000 / tick }' "/proc/${1:-$node}/stat"; }
 
@@ -151,15 +157,13 @@ timed() {
 
 settle() { sync -f "$work"; }
 
-# Deletes files. Many small files are deleted after all turns only, since ext4 without a journal is slow to create files after many were deleted.
-put_away() {
-    if ((files > 1000)); then
-        mkdir -p "$work/away"
-        mv "$@" "$(mktemp -d "$work/away/XXXXXX")" 2>/dev/null || true
-    else
-        rm -rf "$@"
-    fi
+# Moves files to a directory that is deleted after all turns, since ext4 without a journal is slow to create files after many were deleted.
+set_aside() {
+    mkdir -p "$work/away"
+    mv "$@" "$(mktemp -d "$work/away/XXXXXX")" 2>/dev/null || true
 }
+
+put_away() { if ((files > 1000)); then set_aside "$@"; else rm -rf "$@"; fi; }
 
 our_backup() {
     put_away "$work"/backups/*
@@ -373,7 +377,7 @@ for tool in curl tar zstd; do command -v $tool >/dev/null || fail "$tool: missin
 if (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then fail "port $port is taken"; fi
 
 if [[ ${BUILD:-yes} != no ]]; then
-    mvn -q -DskipTests -pl examples/kv-node,examples/benchmarks -am package \
+    mvn -q -DskipTests -pl backup/tool,examples/kv-node,examples/benchmarks -am package \
         dependency:build-classpath -Dmdep.includeScope=runtime -Dmdep.outputFile=target/class-path
 fi
 # Its manifest names the libraries. The directory lib may also hold those of an earlier version.
@@ -388,6 +392,7 @@ case $mode in
         ;;
     --encrypted) encrypted $((16 * mib)) ;;
     --incremental) incremental $((${MEBIBYTES:-1024} * mib)) ;;
+    --many) many ;;
     --small) small 20000 ;;
     --huge) huge $((160 * mib)) ;;
     --probes) probes 20 $((16 * mib)) ;;
@@ -399,10 +404,11 @@ case $mode in
         large $((64 * 1024))
         encrypted $((64 * 1024))
         SHARDS=4 TURNS=1 RESTARTS=1 PAIRS=1 ROUNDS=1 WARM_UPS=0 incremental $((16 * mib))
+        DIVISOR=100 TURNS=1 ROUNDS=1 WARM_UPS=0 many
         small 40
         huge $((256 * 1024))
         probes 1 $((64 * 1024))
         ;;
-    *) fail "$mode (expected: nothing, --encrypted, --incremental, --small, --huge, --probes or --smoke)" ;;
+    *) fail "$mode (expected: nothing, --encrypted, --incremental, --many, --small, --huge, --probes or --smoke)" ;;
 esac
 exit $code

@@ -12,7 +12,7 @@ require_bucket() {
     local tool number
     PATH=$PATH:/usr/sbin
     for tool in weed haproxy restic; do
-        command -v $tool >/dev/null || fail "$tool: missing (expected: in the PATH, or PARTS without bucket and files-bucket)"
+        command -v $tool >/dev/null || fail "$tool: missing (expected: in the PATH, or only PARTS that need no bucket)"
     done
     for ((number = proxy_port; number <= proxy_port + 8; number++)); do
         if (exec 3<>"/dev/tcp/127.0.0.1/$number") 2>/dev/null; then fail "port $number is taken"; fi
@@ -52,6 +52,9 @@ listen bucket
     timeout client 15m
     timeout server 15m
     option http-no-delay
+    stick-table type integer size 1 store bytes_out_cnt
+    http-request track-sc0 int(1) if !{ path_beg /_ }
+    http-request return content-type text/plain lf-string "%[int(1),table_kbytes_out(bucket)]" if { path /_sent }
     http-request set-var(proc.delay) urlp_val(ms) if { path /_delay }
 $(counter all TRUE && for method in GET HEAD PUT; do counter $method "{ method $method }"; done)
     http-request return content-type text/plain lf-string "$(printf '%%[var(proc.%s,0)] ' all GET HEAD PUT)" if { path /_count }
@@ -107,3 +110,6 @@ forget_requests() { curl --silent --show-error --fail "$endpoint/_forget"; }
 
 # Prints "all GET HEAD PUT" of the requests since forget_requests.
 count_requests() { curl --silent --show-error --fail "$endpoint/_count"; }
+
+# Prints the KiB of all answers so far, with their headers.
+sent_kib() { curl --silent --show-error --fail "$endpoint/_sent"; }

@@ -33,7 +33,8 @@ public final class BackupNode {
      * {@code directories} for the same with a table for each directory; a
      * directory for {@code backups}, {@code restored} and {@code ops}; and the number of files, the bytes per file, and the number
      * of shards. To encrypt, a recipient and the file with its private key follow. The system properties {@code bucket.location} and
-     * {@code bucket.endpoint} send the backups to a bucket.
+     * {@code bucket.endpoint} send the backups to a bucket. {@code keep.last} and {@code series.length} change the policy, and 0 means
+     * no retention rule or full backups.
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         List<String> words = List.of(arguments);
@@ -51,11 +52,7 @@ public final class BackupNode {
             builder.s3(S3Settings.builder().endpoint(URI.create(endpoint)).build());
         }
         if (List.of("changing", "directories").contains(words.get(1))) {
-            // The schedule sets how much a backup reads again. Its first run comes after the measurement.
-            builder.policy(BackupPolicy.at(location)
-                    .backupEvery(Duration.ofHours(1), Duration.ZERO)
-                    .keepLast(2 * SERIES_LENGTH)
-                    .incremental(SERIES_LENGTH));
+            builder.policy(policy(location));
         }
         if (words.size() > 6) {
             builder.signingKey("the key of a benchmark".getBytes(US_ASCII))
@@ -75,6 +72,15 @@ public final class BackupNode {
             System.out.println("listens at " + sidecar.address());
             Thread.currentThread().join();
         }
+    }
+
+    private static BackupPolicy policy(String location) {
+        int keep = Integer.getInteger("keep.last", 2 * SERIES_LENGTH);
+        int seriesLength = Integer.getInteger("series.length", SERIES_LENGTH);
+        // The schedule sets how much a backup reads again. Its first run comes after the measurement.
+        BackupPolicy scheduled = BackupPolicy.at(location).backupEvery(Duration.ofHours(1), Duration.ZERO);
+        BackupPolicy keeping = keep == 0 ? scheduled : scheduled.keepLast(keep);
+        return seriesLength == 0 ? keeping : keeping.incremental(seriesLength);
     }
 
     private static BackupsBuilder builder(String kind, DataSet data, Path directory) throws IOException {
