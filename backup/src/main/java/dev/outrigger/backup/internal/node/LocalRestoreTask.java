@@ -28,10 +28,11 @@ final class LocalRestoreTask extends RestoreTask {
 
     LocalRestoreTask(JobServices services, JobContext task) {
         super(services, new TaskJobControl(task, new Transfers(services, JOB.inputOf(task.task()))));
-        this.job = new SingleNodeRestore(services.restore(), restore, services.repositories(), this::warn, plan -> {
-            services.replacement().restoring(plan);
-            services.order().tableChanged(plan);
-        });
+        this.job = new SingleNodeRestore(
+                services.restore(), restore, services.repositories(), services.nanoTime(), this::warn, plan -> {
+                    services.replacement().restoring(plan);
+                    services.order().tableChanged(plan);
+                });
         control.retryDuring(services.outages());
     }
 

@@ -21,6 +21,7 @@ import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.StagedTable;
 import dev.outrigger.backup.spi.TableExistsException;
+import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
@@ -32,13 +33,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * The steps by which one member restores its replicas of a table; a single node is the only member. Every step can follow a call that was
- * interrupted at any point, and reads the plan itself, because the caller's copy may be old. A thrown exception means: try again later. An
+ * interrupted at any point, and reads the plan itself, because the caller's copy may be old. Its outcome is stored when the caller
+ * {@linkplain BufferedPlans#flush flushes} the plans, if not before. A thrown exception means: try again later. An
  * error that a retry cannot fix fails the table for all members, unless it is live. Safe for use by many threads, but only one at a time for
  * each table.
  *
@@ -54,7 +55,7 @@ public final class MemberRestore {
     private final RestoreContext context;
     private final NodeAddress self;
     private final String errorPrefix;
-    private final RestorePlans plans;
+    private final BufferedPlans plans;
     private final BackupRepository.Opener repositories;
     private final OpenBackupCache backups;
 
@@ -69,7 +70,7 @@ public final class MemberRestore {
             RestoreContext context,
             NodeAddress self,
             String errorPrefix,
-            RestorePlans plans,
+            BufferedPlans plans,
             BackupRepository.Opener repositories,
             Function<PlannedTable, Set<Integer>> localShards) {
         this.context = context;
@@ -110,19 +111,19 @@ public final class MemberRestore {
 
     /** Settles a table that has appeared since the request, as the mode of the restore says. */
     private void keepExisting(Staging key, TableExistsException e) throws IOException {
-        Optional<RestorePlan> plan = plans.update(
-                key.restore(),
-                current -> current.with(
-                        key.table(),
-                        table -> current.mode() == RestoreMode.SKIP_IF_EXISTS
-                                ? table.abandoned(TableState.SKIPPED, APPEARED)
-                                : table.failed(errorPrefix + e.getMessage())));
-        // Otherwise the table is the restored one, which another member has put in place.
-        plan.flatMap(current -> current.table(key.table()))
-                .filter(PlannedTable::isAbandoned)
-                .flatMap(PlannedTable::error)
-                .ifPresent(error ->
-                        LOG.warn("Restore {}: table {} is not restored. {}", key.restore(), key.table(), error));
+        boolean skips = plans.read(key)
+                .filter(plan -> plan.mode() == RestoreMode.SKIP_IF_EXISTS)
+                .isPresent();
+        plans.record(
+                key,
+                table -> skips
+                        ? table.abandoned(TableState.SKIPPED, APPEARED)
+                        : table.failed(errorPrefix + e.getMessage()),
+                // Otherwise the table is the restored one, which another member has put in place.
+                stored -> stored.error()
+                        .filter(any -> stored.isAbandoned())
+                        .ifPresent(error -> LOG.warn(
+                                "Restore {}: table {} is not restored. {}", key.restore(), key.table(), error)));
     }
 
     private void fail(Staging key, String reason, Exception e) throws IOException {
@@ -132,7 +133,7 @@ public final class MemberRestore {
             LOG.warn("Restore {}: table {} failed. {}", key.restore(), key.table(), reason);
         }
         String error = errorPrefix + reason;
-        plans.update(key.restore(), current -> current.with(key.table(), planned -> planned.failed(error)));
+        plans.record(key, planned -> planned.failed(error));
     }
 
     /**
@@ -141,7 +142,7 @@ public final class MemberRestore {
      * @param local the ids of the shards that this member has a replica of
      */
     public void stage(Staging key, Set<Integer> local, JobControl control) throws IOException {
-        Optional<RestorePlan> plan = plans.read(key.restore());
+        Optional<RestorePlan> plan = plans.read(key);
         Optional<PlannedTable> table = plan.flatMap(current -> current.table(key.table()));
         if (table.isPresent() && !table.get().state().isSettled()) {
             context.priority().restoreBegins();
@@ -159,27 +160,25 @@ public final class MemberRestore {
     private void stage(RestorePlan plan, PlannedTable table, Set<Integer> local, JobControl control) throws Exception {
         Staging key = new Staging(plan.restore(), table.target());
         requireNoExistingTable(plan, table);
+        boolean isRecorded;
         try (BackupRepository opened = RepositoryFactory.open(repositories, plan.location(), control)) {
-            OpenBackupCache.OpenBackup backup = backups.of(plan, opened);
-            ManifestTable source = Optional.ofNullable(backup.tables().get(table.source()))
-                    .orElseThrow(() -> RestoreSource.gone(plan));
-            BackupRepository repository = backup.prefetch().at(opened, control);
+            ManifestTable source = source(plan, table, opened);
+            BackupRepository repository = backups.of(plan, opened).prefetch().at(opened, control);
             TableMetadata metadata = new RestoreSource(context, repository, plan).metadata(source);
             List<ManifestShard> missing = missing(plan, table, local, source);
             if (!removeLostShards(plan, table, missing)) {
                 return;
             }
+            isRecorded = missing.isEmpty() && table.progress(self).staged().equals(local);
             Set<Integer> staged = new HashSet<>(local);
             missing.forEach(shard -> staged.remove(shard.id()));
             StagedShardRecorder recorder = new StagedShardRecorder(
-                    staged,
-                    local.size(),
-                    now -> plans.update(
-                            key.restore(), current -> current.with(key.table(), next -> next.withStaged(self, now))));
+                    staged, local.size(), now -> plans.record(key, next -> next.withStaged(self, now)));
             try {
                 fetch(plan, table, missing, source, repository, control, recorder);
             } catch (StoreException | JobStoppedException e) {
                 recorder.recordAll();
+                plans.flush();
                 throw e;
             }
             if (!staged.containsAll(local) && !isAccepted(plan, table, local, metadata)) {
@@ -193,7 +192,9 @@ public final class MemberRestore {
         control.awaitSlot();
         requireNoExistingTable(plan, table); // It may have appeared during the download.
         control.throwIfStopped();
-        plans.update(key.restore(), current -> current.with(key.table(), planned -> planned.withStaged(self, local)));
+        if (!isRecorded) {
+            plans.record(key, planned -> planned.withStaged(self, local));
+        }
     }
 
     /** Lets the host check the files that were downloaded, and fails the table if it refuses them. */
@@ -258,8 +259,7 @@ public final class MemberRestore {
 
     ManifestTable source(RestorePlan plan, PlannedTable table, BackupRepository repository)
             throws IOException, BadManifestException {
-        return RestoreSource.manifest(plan, repository)
-                .table(table.source())
+        return Optional.ofNullable(backups.of(plan, repository).tables().get(table.source()))
                 .orElseThrow(() -> RestoreSource.gone(plan));
     }
 
@@ -325,38 +325,39 @@ public final class MemberRestore {
         }
     }
 
+    /** Stores that the tables of a single node are staged, as far as all their shards are. From then on, they may be in place. */
+    Optional<RestorePlan> markStaged(RestoreId restore, Set<TableName> tables) throws IOException {
+        return plans.update(
+                restore,
+                plan -> plan.withTables(table -> tables.contains(table.target()) && table.isStagedBy(self)
+                        ? table.withState(TableState.STAGED)
+                        : table));
+    }
+
     /**
-     * Puts a table in place on a single node, and then records it as live. Unlike in a cluster, the host may still refuse it. Does nothing unless all
-     * shards are staged.
+     * Puts a table in place on a single node, and then records it as live. Unlike in a cluster, the host may still refuse it.
      *
-     * @param beforeCommit receives the plan that lists the table as staged
+     * @param table is {@linkplain #markStaged stored as staged}
      */
-    void commitAlone(Staging key, JobControl control, Consumer<RestorePlan> beforeCommit) throws IOException {
-        Optional<RestorePlan> plan = plans.update(
-                key.restore(),
-                current -> current.with(
-                        key.table(), next -> next.isStagedBy(self) ? next.withState(TableState.STAGED) : next));
-        Optional<PlannedTable> table = plan.flatMap(current -> current.table(key.table()));
-        if (table.isPresent() && table.get().state() == TableState.STAGED) {
-            beforeCommit.accept(plan.orElseThrow());
-            if (!wasCommitted(plan.orElseThrow(), table.get())) {
-                String what = "The application could not close table " + key.table()
-                        + ", or put its restored files in place and open them";
-                runOrFail(key, what, () -> {
-                    RestorePlan current = plan.get();
-                    // If an earlier process has staged the files, lost shards are removed from the plan first.
-                    if (!metadataCache.containsKey(key)) {
-                        stage(current, table.get(), table.get().shards(), control);
-                        current = plans.read(key.restore()).orElseThrow();
-                    }
-                    PlannedTable checked = current.table(key.table()).orElseThrow();
-                    if (checked.state() == TableState.STAGED) { // The host may have refused the new download.
-                        commitOrRepeat(current, checked);
-                    }
-                });
-            }
-            recordLive(key);
+    void commitAlone(RestorePlan plan, PlannedTable table, JobControl control) throws IOException {
+        Staging key = new Staging(plan.restore(), table.target());
+        if (!wasCommitted(plan, table)) {
+            String what = "The application could not close table " + key.table()
+                    + ", or put its restored files in place and open them";
+            runOrFail(key, what, () -> {
+                RestorePlan current = plan;
+                // If an earlier process has staged the files, lost shards are removed from the plan first.
+                if (!metadataCache.containsKey(key)) {
+                    stage(plan, table, table.shards(), control);
+                    current = plans.read(key).orElseThrow();
+                }
+                PlannedTable checked = current.table(key.table()).orElseThrow();
+                if (checked.state() == TableState.STAGED) { // The host may have refused the new download.
+                    commitOrRepeat(current, checked);
+                }
+            });
         }
+        recordLive(key);
     }
 
     /** Records a staged table as live if the last process has put it in place, and ended before it could record that. */
@@ -368,11 +369,8 @@ public final class MemberRestore {
     }
 
     private void recordLive(Staging key) throws IOException {
-        plans.update(
-                key.restore(),
-                current -> current.with(
-                        key.table(), staged -> staged.withState(TableState.LIVE).withSwapped(self)));
         metadataCache.remove(key);
+        plans.record(key, staged -> staged.withState(TableState.LIVE).withSwapped(self));
     }
 
     /** Tells whether a commit has had its effect. If the host cannot tell, the next attempt asks again. */
@@ -418,7 +416,7 @@ public final class MemberRestore {
      * because a later restore may have replaced it. Must not run while this member stages or swaps the table for another restore.
      */
     public void swap(Staging key, JobControl control) throws Exception {
-        if (awaitingSwap(key).isEmpty()) {
+        if (plans.read(key).filter(plan -> awaitsSwap(plan, key)).isEmpty()) {
             return;
         }
         if (!findInPlace(key).orElse(false) && !commitLive(key, control)) {
@@ -427,23 +425,20 @@ public final class MemberRestore {
         // The host of a cluster may have put the table in place when another member called it.
         context.knownFiles().forget(key.table());
         new StagedFiles(context, key).drop();
-        plans.update(key.restore(), current -> current.with(key.table(), live -> live.withSwapped(self)));
         metadataCache.remove(key);
+        plans.record(key, live -> live.withSwapped(self));
     }
 
-    private Optional<RestorePlan> awaitingSwap(Staging key) throws IOException {
-        return plans.read(key.restore())
-                .filter(plan -> plan.table(key.table())
-                        .filter(table -> table.hasPendingSwap(self))
-                        .isPresent());
+    private boolean awaitsSwap(RestorePlan plan, Staging key) {
+        return plan.table(key.table())
+                .filter(table -> table.hasPendingSwap(self))
+                .isPresent();
     }
 
     /** Returns the plan if this member may call {@code commit} now. */
     private Optional<RestorePlan> awaitingCommit(Staging key) throws IOException {
-        // Listed first, because a successor is removed only after it has changed this plan.
-        List<RestorePlan> all = plans.list().plans();
-        return awaitingSwap(key)
-                .filter(plan -> !plan.isSuspended(key.table(), self, all))
+        return plans.readUnlessSuspended(key, self)
+                .filter(plan -> awaitsSwap(plan, key))
                 .filter(plan ->
                         !plan.table(key.table()).orElseThrow().progress(self).gaveUp());
     }
@@ -479,11 +474,11 @@ public final class MemberRestore {
      * @return whether the plan lets this member leave the table alone
      */
     public boolean giveUp(RestorePlan plan, PlannedTable table) throws IOException {
-        boolean hasOldTable = findInPlace(new Staging(plan.restore(), table.target()))
-                .filter(isInPlace -> !isInPlace)
-                .isPresent();
+        Staging key = new Staging(plan.restore(), table.target());
+        boolean hasOldTable = findInPlace(key).filter(isInPlace -> !isInPlace).isPresent();
         if (hasOldTable != table.progress(self).gaveUp()) {
-            plans.update(plan.restore(), now -> now.with(table.target(), live -> live.withGaveUp(self, hasOldTable)));
+            plans.flush(key.table()); // Or the changes would pile up while the store refuses them.
+            plans.record(key, live -> live.withGaveUp(self, hasOldTable));
         }
         return hasOldTable;
     }
@@ -553,11 +548,10 @@ public final class MemberRestore {
         }
     }
 
-    /** Frees the memory of all restores but those that still have tables to stage. */
+    /** Frees the memory of all restores but those that still have tables to stage or to put in place. */
     public void forgetSettled(List<RestorePlan> all) {
         Set<RestoreId> staging = all.stream()
-                .filter(plan ->
-                        plan.tables().stream().anyMatch(table -> !table.state().isSettled()))
+                .filter(plan -> plan.tables().stream().anyMatch(table -> !table.isDone(self::equals)))
                 .map(RestorePlan::restore)
                 .collect(Collectors.toSet());
         backups.forget(restore -> !staging.contains(restore));

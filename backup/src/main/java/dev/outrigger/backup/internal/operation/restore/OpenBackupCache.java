@@ -55,10 +55,10 @@ final class OpenBackupCache {
         Map<TableName, ManifestTable> tables = new HashMap<>();
         List<Prefetch.Item> items = new ArrayList<>();
         for (PlannedTable table : plan.tables()) {
-            if (!table.state().isSettled()) {
+            if (!table.isDone(self::equals)) {
                 manifest.table(table.source()).ifPresent(source -> {
                     tables.put(source.name(), source);
-                    items.addAll(missingItems(table, source));
+                    items.addAll(table.state().isSettled() ? List.of() : missingItems(table, source));
                 });
             }
         }

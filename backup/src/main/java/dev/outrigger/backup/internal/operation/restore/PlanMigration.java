@@ -11,7 +11,7 @@ import java.io.IOException;
  * Completes a plan of 0.1.0, which lists only the shards that are staged. Only the manifest has the others, so this part of the migration runs
  * within the restore, which waits while the location is out of reach.
  */
-record PlanMigration(RestorePlans plans, MemberRestore member, BackupRepository.Opener repositories) {
+record PlanMigration(BufferedPlans plans, MemberRestore member, BackupRepository.Opener repositories) {
 
     /** Does nothing for a plan of a later release. Without it, the staged shards would count as all. */
     void addShards(RestorePlan plan) throws IOException {
@@ -24,13 +24,14 @@ record PlanMigration(RestorePlans plans, MemberRestore member, BackupRepository.
                         () -> addShards(plan, table));
             }
         }
+        plans.flush();
     }
 
     private void addShards(RestorePlan plan, PlannedTable table)
             throws IOException, BadManifestException, RejectedRequestException {
         try (BackupRepository repository = repositories.open(plan.location())) {
             ManifestTable source = member.source(plan, table, repository);
-            plans.update(plan.restore(), current -> current.with(table.target(), old -> withShardsOf(source, old)));
+            plans.record(new Staging(plan.restore(), table.target()), old -> withShardsOf(source, old));
         }
     }
 

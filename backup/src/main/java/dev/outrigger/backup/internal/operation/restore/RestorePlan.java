@@ -55,7 +55,7 @@ public record RestorePlan(
     static final NodeAddress SINGLE_NODE = new NodeAddress("this-node");
 
     public RestorePlan {
-        tables = List.copyOf(tables);
+        tables = PlannedTables.of(tables);
         obstacles = Map.copyOf(obstacles);
         predecessors = Set.copyOf(predecessors);
     }
@@ -249,7 +249,7 @@ public record RestorePlan(
 
     /** Returns a table by its name after the restore. */
     public Optional<PlannedTable> table(TableName target) {
-        return tables.stream().filter(table -> table.target().equals(target)).findFirst();
+        return PlannedTables.of(tables).find(target);
     }
 
     /** Tells whether every table is settled and no remaining member has work to do. */

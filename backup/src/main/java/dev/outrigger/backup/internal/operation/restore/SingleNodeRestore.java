@@ -13,11 +13,12 @@ import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.internal.text.Sentences;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * A restore on a node that is not in a cluster: it has all shards, and decides alone.
@@ -27,8 +28,8 @@ import java.util.function.Consumer;
  *                       └──────────────── any error ──────────────────► failed: staged files removed, old table unchanged
  * </pre>
  *
- * <p>Each step is stored in the plan before the next one starts, so that every attempt continues where the last one ended. Used by one
- * thread.
+ * <p>Each step is stored in the plan before the next one starts, so that every attempt continues where the last one ended. Many small
+ * tables take each step {@linkplain TableGroups together}. Used by one thread.
  */
 public final class SingleNodeRestore {
 
@@ -36,6 +37,7 @@ public final class SingleNodeRestore {
 
     private final RestoreContext context;
     private final RestorePlans plans;
+    private final BufferedPlans buffer;
     private final MemberRestore member;
     private final PlanMigration migration;
     private final RestoreId restore;
@@ -47,17 +49,18 @@ public final class SingleNodeRestore {
 
     /** Creates a restore whose plan is already stored, and ignores its warnings. */
     public SingleNodeRestore(RestoreContext context, RestoreId restore, BackupRepository.Opener repositories) {
-        this(context, restore, repositories, warning -> {}, plan -> {});
+        this(context, restore, repositories, System::nanoTime, warning -> {}, plan -> {});
     }
 
     /**
      * @param warnings receives what the result should say; a later attempt may repeat it
-     * @param tableChanges receives the plan before a table is put in place, and when a table is settled
+     * @param tableChanges receives the plan before tables are put in place, and when they are settled
      */
     public SingleNodeRestore(
             RestoreContext context,
             RestoreId restore,
             BackupRepository.Opener repositories,
+            LongSupplier nanoTime,
             Consumer<String> warnings,
             Consumer<RestorePlan> tableChanges) {
         this.tableChanges = tableChanges;
@@ -65,15 +68,19 @@ public final class SingleNodeRestore {
         this.context = context;
         this.restore = restore;
         this.plans = new RestorePlans(context.plans());
+        this.buffer = new BufferedPlans(plans, nanoTime);
         this.member =
-                new MemberRestore(context, RestorePlan.SINGLE_NODE, "", plans, repositories, PlannedTable::shards);
-        this.migration = new PlanMigration(plans, member, repositories);
+                new MemberRestore(context, RestorePlan.SINGLE_NODE, "", buffer, repositories, PlannedTable::shards);
+        this.migration = new PlanMigration(buffer, member, repositories);
     }
 
     private RestorePlan plan() throws IOException {
-        return plans.read(restore)
-                .orElseThrow(() -> new ExplainedException(
-                        "The plan of restore " + restore + " is gone, or cannot be read. Request the restore again."));
+        return require(plans.read(restore));
+    }
+
+    private RestorePlan require(Optional<RestorePlan> plan) throws IOException {
+        return plan.orElseThrow(() -> new ExplainedException(
+                "The plan of restore " + restore + " is gone, or cannot be read. Request the restore again."));
     }
 
     /** Returns the tables that do not exist until this restore brings them back under their own names. */
@@ -92,21 +99,24 @@ public final class SingleNodeRestore {
     public List<TableRestoreOutcome> run(JobControl control) throws IOException {
         try {
             migration.addShards(plan());
-            List<PlannedTable> tables = stagedFirst();
+            List<PlannedTable> tables = plan().tables();
             control.total(
                     tables.stream().mapToLong(PlannedTable::bytes).sum(),
                     tables.stream().mapToInt(table -> table.shards().size()).sum());
-            for (PlannedTable table : tables) {
-                control.phase(
-                        "table " + table.target(), table.bytes(), table.shards().size());
-                settle(table, control);
+            for (List<PlannedTable> group : TableGroups.of(tables)) {
+                restore(group, control);
             }
             control.phase("", 0, 0);
             return plan().outcome();
         } catch (JobStoppedException e) {
             if (e.reason() == JobStoppedException.Reason.CANCELED) {
                 abort(TableRestoreOutcome.CANCELED);
+            } else {
+                flushAfter(e);
             }
+            throw e;
+        } catch (IOException e) {
+            flushAfter(e);
             throw e;
         } finally {
             reportRemoved(replaced);
@@ -114,24 +124,56 @@ public final class SingleNodeRestore {
         }
     }
 
-    /** Returns the staged tables before the others: the host may have put a staged table in place already. */
-    private List<PlannedTable> stagedFirst() throws IOException {
-        return plan().tables().stream()
-                .sorted(Comparator.comparing(table -> table.state() != TableState.STAGED))
-                .toList();
+    /** Stores what the attempt has done before it ends. */
+    private void flushAfter(Exception end) {
+        try {
+            buffer.flush();
+        } catch (IOException | RuntimeException e) {
+            end.addSuppressed(e);
+        }
     }
 
-    private void settle(PlannedTable table, JobControl control) throws IOException {
-        Staging key = new Staging(restore, table.target());
-        if (table.state() == TableState.STAGING) {
-            member.stage(key, table.shards(), control);
+    private void restore(List<PlannedTable> group, JobControl control) throws IOException {
+        for (int i = 0; i < group.size(); i++) {
+            PlannedTable table = group.get(i);
+            control.phase(
+                    "table " + table.target(), table.bytes(), table.shards().size());
+            try {
+                if (table.state() == TableState.STAGING) {
+                    member.stage(new Staging(restore, table.target()), table.shards(), control);
+                }
+            } catch (IOException e) {
+                if (i > 0) { // The failure may last, and must not cost the tables before this one.
+                    settle(group.subList(0, i), control);
+                }
+                throw e;
+            }
         }
-        if (!table.state().isSettled()) {
-            member.commitAlone(key, control, tableChanges);
+        settle(group, control);
+    }
+
+    private void settle(List<PlannedTable> group, JobControl control) throws IOException {
+        List<TableName> names = group.stream().map(PlannedTable::target).toList();
+        RestorePlan plan = require(member.markStaged(restore, Set.copyOf(names)));
+        List<PlannedTable> staged = names.stream()
+                .map(name -> plan.table(name).orElseThrow())
+                .filter(table -> table.state() == TableState.STAGED)
+                .toList();
+        if (!staged.isEmpty()) {
+            tableChanges.accept(plan);
+            member.commitAlone(plan, staged.getFirst(), control);
+            for (PlannedTable table : staged.subList(1, staged.size())) {
+                control.throwIfStopped();
+                member.commitAlone(plan, table, control);
+            }
         }
-        RestorePlan plan = plan();
-        tableChanges.accept(plan);
-        PlannedTable settled = plan.table(key.table()).orElseThrow();
+        RestorePlan settled = require(buffer.update(restore, current -> current));
+        tableChanges.accept(settled);
+        names.forEach(name -> cleanUp(settled.table(name).orElseThrow(), control));
+    }
+
+    private void cleanUp(PlannedTable settled, JobControl control) {
+        Staging key = new Staging(restore, settled.target());
         switch (settled.state()) {
             case LIVE -> {
                 control.log("table " + key.table() + " is restored");
@@ -188,13 +230,13 @@ public final class SingleNodeRestore {
 
     /** Settles the tables as {@link #abort} does, and returns the plan. */
     public RestorePlan abortPlan(String reason) throws IOException {
+        buffer.flush();
         RestorePlan plan = plan();
         for (PlannedTable table : plan.tables()) {
             member.recordCommitted(plan, table);
         }
         // The plan comes first: no attempt may continue from shards that are removed.
-        plans.abort(restore, reason);
-        RestorePlan aborted = plan();
+        RestorePlan aborted = require(buffer.update(restore, current -> current.aborted(reason)));
         for (PlannedTable table : aborted.tables()) {
             Staging key = new Staging(restore, table.target());
             if (table.state() == TableState.LIVE) {

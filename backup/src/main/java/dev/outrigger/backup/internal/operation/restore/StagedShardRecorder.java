@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Records shards that are staged while others are still being downloaded, so that the next attempt does not download them again. At most one
- * record each second: each writes the whole plan. The last shard is not recorded here, because the table may go live as soon as the plan
+ * record each second: each lists all of them. The last shard is not recorded here, because the table may go live as soon as the plan
  * lists all of them. Safe for use by many threads.
  */
 final class StagedShardRecorder implements TableDownload.ShardListener {

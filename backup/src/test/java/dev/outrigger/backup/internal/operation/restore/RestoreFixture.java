@@ -117,6 +117,16 @@ public final class RestoreFixture {
         return tables.contents();
     }
 
+    /** Makes a backup with further small tables, so that it has the given number, and returns its content. */
+    public static Map<TableName, Map<String, String>> backUpMany(MemoryStore place, Path directory, int count)
+            throws Exception {
+        TestTables tables = new TestTables(directory);
+        for (int i = 2; i < count; i++) {
+            tables.put("small" + i, Map.of("0/log", "row " + i));
+        }
+        return backUp(place, directory, ManifestSigner.NONE);
+    }
+
     public static RestoreContext context(RestoreTarget target, PlanStore plans, int parallelShards) {
         return new RestoreContext(
                 "kv-node",

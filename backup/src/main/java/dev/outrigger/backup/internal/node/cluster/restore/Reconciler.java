@@ -6,6 +6,7 @@ import dev.outrigger.backup.internal.context.Retries;
 import dev.outrigger.backup.internal.host.HostPauseRecorder;
 import dev.outrigger.backup.internal.job.TaskJobControl;
 import dev.outrigger.backup.internal.node.cluster.restore.RestoreWorkers.Kind;
+import dev.outrigger.backup.internal.operation.restore.BufferedPlans;
 import dev.outrigger.backup.internal.operation.restore.MemberRestore;
 import dev.outrigger.backup.internal.operation.restore.MissingTableFinder;
 import dev.outrigger.backup.internal.operation.restore.MissingTables;
@@ -64,6 +65,7 @@ public final class Reconciler {
     private final RestoreContext context;
     private final ShardPlacement placement;
     private final RestorePlans plans;
+    private final BufferedPlans buffer;
     private final Node node;
     private final PlanCleanup cleanup;
     private final RestoreWorkers workers;
@@ -73,6 +75,9 @@ public final class Reconciler {
 
     /** The restores that had a plan at the last call; empty before the first. */
     private Optional<Set<RestoreId>> lastPlanned = Optional.empty();
+
+    /** The tables that had work before the last listing, which may therefore lack its outcome. */
+    private Set<Staging> wasBusy = Set.of();
 
     private boolean orphanRemovalPending = true;
     private boolean failing;
@@ -94,6 +99,7 @@ public final class Reconciler {
         this.placement = placement;
         this.node = node;
         this.plans = new RestorePlans(context.plans());
+        this.buffer = new BufferedPlans(plans, node::nanoTime);
         this.cleanup = new PlanCleanup(placement, plans, node, others);
         this.workers = new RestoreWorkers(staging, others, clock, node::nanoTime, node, node::retries);
         this.errorPrefix = "Member " + AwaitedMembers.names(Set.of(placement.self())) + " could not do its part. ";
@@ -102,7 +108,7 @@ public final class Reconciler {
                 context,
                 placement.self(),
                 errorPrefix,
-                plans,
+                buffer,
                 node,
                 table -> ReplicaPlacement.of(placement, table)
                         .map(replicas -> replicas.shardsOf(placement.self()))
@@ -167,8 +173,10 @@ public final class Reconciler {
     /** Reads all plans, and starts the work of this member. Throws nothing: the next call retries. */
     public void reconcile() {
         try {
+            wasBusy = workers.busy();
+            tryFlush();
             RestorePlans.Listing found = plans.list();
-            failing = false;
+            buffer.forgetReads();
             removeOrphans(found);
             memberRestore.forgetSettled(found.plans());
             node.maintainClaims(found);
@@ -189,11 +197,22 @@ public final class Reconciler {
             }
             node.setMissingTables(missingTables(found));
             cleanup.cleanUp(found);
+            buffer.flush();
+            failing = false;
         } catch (IOException e) {
             if (!failing) {
                 LOG.warn("The plans of restores cannot be read or changed. The node tries again.", e);
             }
             failing = true;
+        }
+    }
+
+    /** A store that refuses writes must not keep the member from learning of the plans. */
+    private void tryFlush() {
+        try {
+            buffer.flush();
+        } catch (IOException e) {
+            LOG.debug("The progress of this member's restores cannot be recorded now", e);
         }
     }
 
@@ -231,12 +250,13 @@ public final class Reconciler {
     private void advance(RestorePlan plan, List<RestorePlan> all) throws IOException {
         // Before the download, so that no table is staged while a backup holds the restore back.
         boolean isAdmitted = node.admit(plan);
+        Map<TableName, ReplicaPlacement> advancing = new HashMap<>();
         for (PlannedTable table : plan.tables()) {
             Staging key = new Staging(plan.restore(), table.target());
             switch (table.state()) {
                 case STAGING, STAGED -> {
                     if (isAdmitted) {
-                        stage(plan, table, key);
+                        stage(plan, table, key).ifPresent(replicas -> advancing.put(table.target(), replicas));
                     }
                 }
                 case LIVE -> {
@@ -259,12 +279,20 @@ public final class Reconciler {
                 }
             }
         }
+        if (!advancing.isEmpty()) {
+            // Any member may move a table to its next state; the first successful compare-and-set wins.
+            buffer.update(
+                    plan.restore(),
+                    now -> now.withTables(table -> Optional.ofNullable(advancing.get(table.target()))
+                            .map(replicas -> replicas.advance(table))
+                            .orElse(table)));
+        }
     }
 
     private void swapOrGiveUp(RestorePlan plan, PlannedTable table, List<RestorePlan> all) throws IOException {
         Staging key = new Staging(plan.restore(), table.target());
         // Only this thread starts work, so no commit runs or begins while the member gives up.
-        if (workers.isBusy(key) || (plan.mayWithdraw(table) && memberRestore.giveUp(plan, table))) {
+        if (wasBusy.contains(key) || (plan.mayWithdraw(table) && memberRestore.giveUp(plan, table))) {
             return;
         }
         if (!plan.isSuspended(table.target(), placement.self(), all)) {
@@ -283,10 +311,11 @@ public final class Reconciler {
                 });
     }
 
-    private void stage(RestorePlan plan, PlannedTable table, Staging key) throws IOException {
+    /** Starts the download if this member needs one. Returns the replicas if the table may move to its next state. */
+    private Optional<ReplicaPlacement> stage(RestorePlan plan, PlannedTable table, Staging key) throws IOException {
         Optional<ReplicaPlacement> replicas = ReplicaPlacement.of(placement, table);
         if (replicas.isEmpty()) {
-            return; // The placement is unknown now.
+            return Optional.empty(); // The placement is unknown now.
         }
         Set<Integer> local = replicas.get().shardsOf(placement.self());
         // Each process checks the staged shards once, even if the plan lists them: the host may have lost them.
@@ -297,11 +326,12 @@ public final class Reconciler {
         if (!staged
                 || !table.progress(placement.self()).staged().containsAll(local)
                 || (mayAdvance && !memberRestore.mayGoLive(plan, table))) {
-            workers.start(key, Kind.STAGE, control -> stageOrAbort(key, local, control));
-        } else if (mayAdvance) {
-            // Any member may move the table to its next state; the first successful compare-and-set wins.
-            plans.update(plan.restore(), now -> now.with(table.target(), replicas.get()::advance));
+            if (!wasBusy.contains(key)) { // Or the table could wait behind all others, only to find nothing to do.
+                workers.start(key, Kind.STAGE, control -> stageOrAbort(key, local, control));
+            }
+            return Optional.empty();
         }
+        return replicas.filter(any -> mayAdvance);
     }
 
     private void stageOrAbort(Staging key, Set<Integer> local, JobControl control) throws IOException {
@@ -313,7 +343,8 @@ public final class Reconciler {
                 throw e;
             }
             LOG.warn("Restore {} ends, since the store refuses this member", key.restore(), e);
-            plans.abort(key.restore(), errorPrefix + RepositoryFactory.describe(e));
+            String reason = errorPrefix + RepositoryFactory.describe(e);
+            buffer.update(key.restore(), plan -> plan.aborted(any -> true, reason));
         }
     }
 

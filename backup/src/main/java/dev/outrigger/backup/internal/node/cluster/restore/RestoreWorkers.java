@@ -30,6 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Runs the restore work of a member, one step at a time for each table. Failed work can start again after a backoff. Safe for use by many threads.
@@ -58,6 +59,9 @@ final class RestoreWorkers {
 
     /** The tables of each restore that wait for the one that is being staged. Guarded by this. */
     private final Map<RestoreId, Deque<Work>> queued = new HashMap<>();
+
+    /** Includes all restores that are busy. Guarded by this. */
+    private final Set<RestoreId> started = new HashSet<>();
 
     private final Map<Staging, Work> busy = new HashMap<>(); // guarded by this
     private final Map<Staging, Backoff> backoffs = new HashMap<>(); // guarded by this
@@ -128,8 +132,10 @@ final class RestoreWorkers {
                             && backoff.retryAt().isAfter(clock.instant()))) {
                 return;
             }
-            Optional<Work> rival =
-                    busy.values().stream().filter(work::conflictsWith).findAny();
+            Optional<Work> rival = started.stream()
+                    .flatMap(restore -> Stream.ofNullable(busy.get(new Staging(restore, key.table()))))
+                    .filter(work::conflictsWith)
+                    .findAny();
             if (rival.isPresent()) {
                 if (rival.get().kind != Kind.STAGE && kind != Kind.ABORT) {
                     obstacles.put(key.restore(), BEHIND_PREDECESSOR);
@@ -138,6 +144,7 @@ final class RestoreWorkers {
             }
             obstacles.remove(key.restore(), BEHIND_PREDECESSOR);
             busy.put(key, work);
+            started.add(key.restore());
             Deque<Work> earlier = kind == Kind.STAGE ? queued.putIfAbsent(key.restore(), new ArrayDeque<>()) : null;
             if (earlier != null) {
                 earlier.add(work);
@@ -171,9 +178,9 @@ final class RestoreWorkers {
         return next;
     }
 
-    /** Tells whether work for a table is running or queued. */
-    synchronized boolean isBusy(Staging key) {
-        return busy.containsKey(key);
+    /** Returns the tables whose work is running or queued. */
+    synchronized Set<Staging> busy() {
+        return new HashSet<>(busy.keySet());
     }
 
     /** Tells whether work has completed since the process started. */
@@ -233,11 +240,12 @@ final class RestoreWorkers {
         return busy.values().stream().allMatch(work -> work.kind != Kind.SWAP && restores.contains(work.key.restore()));
     }
 
-    /** Removes the records of all other restores than these. */
+    /** Removes the records of all other restores than these. They must have no work. */
     synchronized void forgetExcept(Set<RestoreId> restores) {
         finished.removeIf(done -> !restores.contains(done.key().restore()));
         backoffs.keySet().removeIf(key -> !restores.contains(key.restore()));
         obstacles.keySet().retainAll(restores);
+        started.retainAll(restores);
         leastMissing.keySet().removeIf(key -> !restores.contains(key.restore()));
         heartbeatAt.keySet().retainAll(restores);
         dueHeartbeats.retainAll(restores);
@@ -287,8 +295,8 @@ final class RestoreWorkers {
          * No swap overlaps with other work for the same table. So a successor always comes last, and no late drop removes what it
          * is putting in place.
          */
-        private boolean conflictsWith(Work other) {
-            return key.table().equals(other.key.table()) && (kind == Kind.SWAP || other.kind == Kind.SWAP);
+        private boolean conflictsWith(Work ofSameTable) {
+            return kind == Kind.SWAP || ofSameTable.kind == Kind.SWAP;
         }
 
         @Override

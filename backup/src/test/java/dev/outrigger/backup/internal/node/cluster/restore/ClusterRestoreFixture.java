@@ -288,6 +288,11 @@ public final class ClusterRestoreFixture {
         public void transferred(long bytes) {}
 
         @Override
+        public long nanoTime() {
+            return clock.getAsLong();
+        }
+
+        @Override
         public List<TableName> localTables() throws IOException {
             return tables.tables();
         }

@@ -48,11 +48,11 @@ class RestoreWorkersTest {
         workers.start(successor, Kind.SWAP, control -> {});
         workers.start(successor, Kind.STAGE, control -> {});
 
-        assertThat(workers.isBusy(successor)).isFalse();
+        assertThat(workers.busy()).doesNotContain(successor);
         assertThat(workers.obstacle(successor.restore()).orElseThrow()).contains("restart this member");
         started.removeFirst().run();
         workers.start(successor, Kind.STAGE, control -> {});
-        assertThat(workers.isBusy(successor)).isTrue();
+        assertThat(workers.busy()).contains(successor);
         assertThat(workers.obstacle(successor.restore())).isEmpty();
     }
 

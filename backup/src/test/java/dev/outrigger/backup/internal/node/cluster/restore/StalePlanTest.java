@@ -73,8 +73,11 @@ class StalePlanTest {
         n1.afterListing = this::doAllWork;
         n1.reconcile();
         assertThat(orders().progress(N1).staged()).containsExactlyInAnyOrder(0, 1);
-        assertThat(work).as("what it begins, as it does not know that").isNotEmpty();
+        assertThat(work).isEmpty();
         n1.afterListing = () -> {};
+        n1.start(faults, work::add);
+        n1.reconcile();
+        assertThat(work).as("the check of the shards by a new process").isNotEmpty();
         fixture.members.get(N2).reconcile();
         fixture.members.get(N3).reconcile();
         fixture.members.get(N2).reconcile();
