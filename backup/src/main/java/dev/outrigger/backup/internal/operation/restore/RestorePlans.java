@@ -25,9 +25,11 @@ public final class RestorePlans {
     private static final int MAX_ATTEMPTS = 100;
 
     private final PlanStore store;
+    private final PlanParser parser;
 
     public RestorePlans(PlanStore store) {
         this.store = store;
+        this.parser = PlanParser.of(store);
     }
 
     /**
@@ -53,15 +55,15 @@ public final class RestorePlans {
 
     /** Reads a plan; empty if it does not exist or is malformed. */
     public Optional<RestorePlan> read(RestoreId restore) throws IOException {
-        return store.read(restore).flatMap(RestorePlans::decode);
+        return store.read(restore).flatMap(this::decode);
     }
 
-    private static Optional<RestorePlan> decode(StoredPlan stored) {
+    private Optional<RestorePlan> decode(StoredPlan stored) {
         if (!RestorePlan.isPlan(stored.restore())) {
             return Optional.empty();
         }
         try {
-            return Optional.of(RestorePlan.decode(stored.content()));
+            return Optional.of(parser.parse(stored.content()));
         } catch (RuntimeException e) {
             LOG.error(
                     "The plan of restore {} is damaged or from a later version, so that restore does not continue."
@@ -99,7 +101,7 @@ public final class RestorePlans {
     private Optional<RestorePlan> compareAndSet(RestoreId restore, UnaryOperator<RestorePlan> step) throws IOException {
         for (int tries = 0; tries < MAX_ATTEMPTS; tries++) {
             Optional<StoredPlan> stored = store.read(restore);
-            Optional<RestorePlan> plan = stored.flatMap(RestorePlans::decode);
+            Optional<RestorePlan> plan = stored.flatMap(this::decode);
             if (plan.isEmpty()) {
                 return Optional.empty();
             }
@@ -107,7 +109,9 @@ public final class RestorePlans {
             if (next.equals(plan.get())) {
                 return plan;
             }
-            OptionalLong version = store.write(restore, stored.orElseThrow().version(), next.encode());
+            byte[] content = next.encode();
+            parser.remember(content, next);
+            OptionalLong version = store.write(restore, stored.orElseThrow().version(), content);
             if (version.isPresent()) {
                 return Optional.of(next);
             }

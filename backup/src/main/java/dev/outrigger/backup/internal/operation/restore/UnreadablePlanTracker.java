@@ -23,6 +23,7 @@ import java.util.OptionalLong;
 public final class UnreadablePlanTracker implements PlanStore, AutoCloseable {
 
     private final PlanStore store;
+    private final PlanParser parser = new PlanParser();
 
     /** Whether each plan can be read. Never changed, only replaced. */
     private volatile Map<Version, Boolean> readable = Map.of();
@@ -32,6 +33,10 @@ public final class UnreadablePlanTracker implements PlanStore, AutoCloseable {
     }
 
     private record Version(RestoreId restore, long number) {}
+
+    PlanParser parser() {
+        return parser;
+    }
 
     @Override
     public List<StoredPlan> list() throws IOException {
@@ -46,10 +51,10 @@ public final class UnreadablePlanTracker implements PlanStore, AutoCloseable {
         return plans;
     }
 
-    private static boolean isReadable(StoredPlan plan) {
+    private boolean isReadable(StoredPlan plan) {
         try {
             if (RestorePlan.isPlan(plan.restore())) {
-                RestorePlan.decode(plan.content());
+                parser.parse(plan.content());
             }
             return true;
         } catch (RuntimeException e) {
