@@ -24,6 +24,7 @@ import dev.outrigger.backup.internal.format.archive.tar.Compression;
 import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.operation.create.AttemptGuards;
 import dev.outrigger.backup.internal.operation.create.BackupAttempt;
@@ -73,6 +74,12 @@ public final class RestoreFixture {
     /** Makes the backup, and returns its content. */
     public static Map<TableName, Map<String, String>> backUp(MemoryStore place, Path directory, ManifestSigner signer)
             throws Exception {
+        return backUp(place, directory, signer, PieceSettings.NONE);
+    }
+
+    /** Makes the backup for a rule if the settings are not those of full backups. */
+    public static Map<TableName, Map<String, String>> backUp(
+            MemoryStore place, Path directory, ManifestSigner signer, PieceSettings pieces) throws Exception {
         TestTables tables = new TestTables(directory);
         tables.put(
                 ORDERS,
@@ -91,7 +98,7 @@ public final class RestoreFixture {
                 InstantSource.system(),
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
-                PieceSettings.NONE,
+                pieces,
                 AdminApi::withoutPrefix,
                 new KnownFiles(),
                 BackupOwnership.OF_ALL);
@@ -101,7 +108,7 @@ public final class RestoreFixture {
                 List.of(),
                 "token",
                 Instant.parse("2026-11-01T02:03:04.567Z"),
-                Optional.empty(),
+                pieces.equals(PieceSettings.NONE) ? Optional.empty() : Optional.of(new RuleName("default")),
                 BackupRequest.Requester.OPERATOR);
         StoreCapabilities capabilities = new StoreCapabilities(true, true);
         new BackupAttempt(
