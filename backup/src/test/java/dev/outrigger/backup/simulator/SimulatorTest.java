@@ -125,13 +125,13 @@ class SimulatorTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "136 | is canceled after a crash, with a table in place",
+                "115 | is canceled after a crash, with a table in place",
                 " 93 | is not on the disk",
                 "  1 | was found damaged meanwhile",
                 " 29 | continues with other recipients",
                 " 89 | The members encrypt to different keys",
                 "  3 | cannot be read: bad sector",
-                " 92 | although member n2 has some",
+                "227 | although member n2 has some",
                 "  3 | although the newest backup of this node or cluster",
                 "137 | although this node may replace the one that made",
                 " 42 | This node cannot restore or test the backup",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.ManualTicker;
+import dev.outrigger.backup.PlainNames;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.StoredBackup;
 import dev.outrigger.backup.TestRepository;
@@ -16,6 +17,7 @@ import dev.outrigger.backup.internal.context.BasePieceMemoryLimit;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.context.knownfiles.KnownFiles;
 import dev.outrigger.backup.internal.format.archive.tar.Compression;
+import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.HostProduct;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
@@ -257,6 +259,7 @@ final class ClusterBackupFixture {
         Manifest manifest = backup.manifest().orElseThrow(() -> new AssertionError("no backup " + when));
         Set<String> names = new TreeSet<>(Set.of("b1-cluster-metadata.json"));
         Set<TableName> there = new TreeSet<>();
+        String extension = rule.isPresent() ? ".pieces" : ".tar.zst";
         for (ManifestTable table : manifest.tables()) {
             if (table.status() == TableStatus.COMPLETED) {
                 there.add(table.name());
@@ -265,9 +268,12 @@ final class ClusterBackupFixture {
                         .as(when)
                         .extracting(ManifestShard::id)
                         .containsExactlyElementsOf(new TreeSet<>(SHARDS.get(table.name())));
-                table.shards().forEach(shard -> names.add("shard-" + shard.id() + "-" + table.name() + "-b1.tar.zst"));
+                table.shards().forEach(shard -> names.add("shard-" + shard.id() + "-" + table.name() + "-b1" + extension));
             }
         }
+        manifest.files()
+                .filter(BackupFile::isEmbedded)
+                .forEach(file -> names.remove(PlainNames.of(file.name().value())));
         assertThat(there).as(when).containsExactlyInAnyOrder(tables);
         assertThat(backup.names()).as(when).isEqualTo(names);
         assertThat(backup.unfinished()).as(when).isZero();

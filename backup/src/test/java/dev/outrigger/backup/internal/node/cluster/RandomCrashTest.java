@@ -4,8 +4,10 @@ import static dev.outrigger.backup.internal.node.cluster.ClusterBackupFixture.LO
 import static dev.outrigger.backup.internal.node.cluster.ClusterBackupFixture.UPPER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.BackupLayout;
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.node.cluster.restore.ClusterRestoreFixture;
 import dev.outrigger.backup.internal.node.cluster.restore.ClusterRestoreTest;
 import dev.outrigger.backup.internal.operation.restore.RestoreFixture;
@@ -18,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class RandomCrashTest {
 
-    private static final int DEFAULT_ROUNDS = 25;
+    private static final int DEFAULT_ROUNDS = 40;
     private static final int MAX_CRASHES = 6;
     private static final int STEPS = 45; // more than a member takes where nothing fails
 
@@ -45,6 +48,9 @@ class RandomCrashTest {
             long seed = run.seed() + round;
             Random random = new Random(seed);
             ClusterBackupFixture fixture = new ClusterBackupFixture();
+            BackupLayout layout = BackupLayout.ofSeed(seed);
+            fixture.rule = layout == BackupLayout.FULL ? Optional.empty() : Optional.of(new RuleName("default"));
+            fixture.embeddedBytes = layout.embeddedBytes;
             NodeAddress member = random.nextBoolean() ? ClusterBackupFixture.N2 : ClusterBackupFixture.N3;
             fixture.members.setFaults(member, FaultInjector.crashAfter(random.nextInt(STEPS)));
             fixture.members.onDeath(() -> fixture.leaders.replaceAll(
@@ -53,6 +59,7 @@ class RandomCrashTest {
             assertThat(runWithCrashes(fixture, random)).as(when).isEqualTo("completed");
             fixture.members.runAll();
             fixture.assertCompleteWithoutLeftovers(when, LOWER, UPPER);
+            assertThat(fixture.backup.manifest().map(BackupLayout::of)).as(when).contains(layout);
         }
     }
 
