@@ -1,17 +1,23 @@
 package dev.outrigger.backup.internal.directory;
 
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import dev.outrigger.backup.directory.BuilderSettings;
 import dev.outrigger.backup.directory.DirectoryTables;
 import dev.outrigger.backup.directory.DirectoryTablesBuilder;
+import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.backup.spi.TableSnapshot;
 import dev.outrigger.testing.NeedsUnix;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.lang.management.ManagementFactory;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +25,8 @@ import java.util.Map;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The work for one table does not depend on the number of the others. Allocations show that, since each listed entry needs some. */
@@ -87,6 +95,25 @@ class ManyTablesTest {
         assertThat(host.leftovers()).hasSize(2);
         for (TableSnapshot other : others) {
             other.close();
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aSharedScanFindsTheFileThatTheHostHasMappedInAnyTable() throws Exception {
+        TestHost host = withTables(2);
+        Lock lock = new ReentrantLock();
+        try (DirectoryTables tables = host.builder().writeLock(table -> lock).open();
+                Arena mappings = Arena.ofConfined()) {
+            Map<TableName, TableSnapshot> taken = tables.snapshots(tables.tables());
+            try (TableSnapshot unmapped = taken.get(new TableName("table-0"));
+                    TableSnapshot mapped = taken.get(new TableName("table-1"));
+                    FileChannel file = host.openFile("table-1/rows", READ, WRITE)) {
+                file.map(FileChannel.MapMode.READ_WRITE, 0, 1, mappings);
+
+                assertThat(TestHost.read(unmapped)).containsOnlyKeys("rows");
+                assertThatThrownBy(() -> TestHost.read(mapped)).isInstanceOf(StaleSnapshotException.class);
+            }
         }
     }
 
