@@ -29,6 +29,9 @@ final class TaskIndex {
     private static final int IDS_PER_MILLISECOND = 0x1_0000;
     private static final Pattern TIME_AND_COUNTER = Pattern.compile("(0[0-9a-f]{11})-([0-9a-f]{4})-");
 
+    /** A job that has worked on many tables has a long result, and a thousand of them would fill a small heap. */
+    private static final long MAX_HISTORY_CHARS = Runtime.getRuntime().maxMemory() / 8;
+
     private final TaskStore store;
     private final TaskTypes types;
     private final InstantSource clock;
@@ -154,14 +157,14 @@ final class TaskIndex {
         eventLogs.publishChange(tasks.put(task.id(), task), task);
     }
 
-    /** Removes the oldest ended tasks if there are more than the limit. */
+    /** Removes the oldest ended tasks if they are too many or too large. */
     private void prune() {
         List<Job> ended = tasks.values().stream()
                 .filter(task -> task.state().isFinal())
                 .sorted(Comparator.comparing((Job task) -> task.finishedAt().orElseThrow())
                         .thenComparing(Job::id))
                 .toList();
-        List<Job> expired = new ArrayList<>(ended.subList(0, Math.max(0, ended.size() - historyLimit)));
+        List<Job> expired = new ArrayList<>(ended.subList(0, ended.size() - countToKeep(ended.reversed())));
         expired.removeIf(task -> digest.needs(task.id()));
         try {
             for (Job task : expired) {
@@ -175,6 +178,21 @@ final class TaskIndex {
                     "The record of a finished job could not be removed; the node tries again when the next job ends",
                     e);
         }
+    }
+
+    private int countToKeep(List<Job> newestFirst) {
+        int count = 0;
+        long chars = 0;
+        for (Job task : newestFirst) {
+            chars += task.payload().length()
+                    + task.saved().orElse("").length()
+                    + task.result().json().orElse("").length();
+            if (count == historyLimit || chars > MAX_HISTORY_CHARS) {
+                break;
+            }
+            count++;
+        }
+        return count;
     }
 
     Optional<Job> find(TaskId id) {
