@@ -88,6 +88,21 @@ final class SmallHeapTest {
         assertThat(node.isAlive()).isTrue();
     }
 
+    @Test
+    void nearlyAllConnectionsCanSendTheLargestRequestAtOnce() throws Exception {
+        start();
+        String body = "x".repeat(64 * 1024);
+        String head = "POST /echo?" + "q".repeat(8_000) + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\nContent-Length: "
+                + body.length() + "\r\n" + ("Pad: " + "p".repeat(160) + "\r\n").repeat(95) + "\r\n";
+        for (int i = 0; i < 250; i++) {
+            connect().send(head + body.substring(1));
+        }
+        assertProbeIsAnswered();
+        for (RawClient client : clients) {
+            assertThat(client.send("x").readToEnd()).startsWith("HTTP/1.1 200 ").endsWith(body);
+        }
+    }
+
     private void connectClientsThatDoNotRead(String version) {
         for (int i = 0; i < CLIENTS; i++) {
             if (i % 20 == 0) {
