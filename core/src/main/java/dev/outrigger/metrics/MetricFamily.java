@@ -11,8 +11,8 @@ import java.util.function.ToDoubleFunction;
  *
  * <p>The factory methods check their arguments at once. A host's own implementation is checked at each scrape: a family
  * with an invalid name is left out and counted as an error. Values are read once each time the metrics are collected,
- * up to a million samples. If a family throws or hangs, only its own samples are missing, and it is not read again
- * until it returns.
+ * up to a million samples. A family whose samples need over a third of the heap is left out. If a family throws or
+ * hangs, only its own samples are missing, and it is not read again until it returns.
  */
 public interface MetricFamily {
 
