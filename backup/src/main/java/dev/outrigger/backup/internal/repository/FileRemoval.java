@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
 import dev.outrigger.backup.internal.format.names.DataFileName;
 import dev.outrigger.backup.internal.format.names.DataFileName.EncryptedArchive;
+import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.internal.store.ObjectStore;
 import dev.outrigger.backup.internal.store.StoreException;
@@ -20,7 +21,9 @@ import dev.outrigger.backup.spi.ShardDescription;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Removes data files and locks. Nobody else does. One rule makes that safe: a data file has one owner, and is removed only if that backup can
+ * Removes data files, pieces and locks. Nobody else does. One rule makes that safe: a data file has one owner, and is removed only if that backup can
  * never name it again. So it does not matter how late a removal happens. Each method says why the rule holds for it.
  *
  * <p>A writer removes what it knows to have written. A cleanup uses the {@code collect} methods, which also count the files that they remove. Used by
@@ -62,7 +65,7 @@ public final class FileRemoval {
     /** Removes files of the caller's attempt at a backup, which will not commit them. No other attempt uses their names. */
     public void removeOwn(List<ObjectName> names) throws IOException {
         store.removeUnfinished(names);
-        inOrder(names, store::delete);
+        inOrder(names, step -> delete(store, step, JobControl.NONE, name -> {}));
     }
 
     /**
@@ -86,10 +89,13 @@ public final class FileRemoval {
         List<StoredObject> own =
                 written.stream().filter(file -> unused.contains(file.name())).toList();
         Set<StoredObject> versions = Set.copyOf(own);
-        inOrder(own.stream().map(StoredObject::name).toList(), name -> {
-            if (store.stat(name).filter(versions::contains).isPresent()) {
-                store.delete(name);
-            }
+        inOrder(own.stream().map(StoredObject::name).toList(), step -> {
+            List<ObjectName> same = ParallelRequests.of(store).map(step, store::stat).stream()
+                    .flatMap(Optional::stream)
+                    .filter(versions::contains)
+                    .map(StoredObject::name)
+                    .toList();
+            delete(store, same, JobControl.NONE, name -> {});
         });
     }
 
@@ -258,28 +264,59 @@ public final class FileRemoval {
 
     /** @param listed the files that are known to exist. The others are looked up, so that a file that was already gone is not counted */
     private void collect(List<ObjectName> names, Map<ObjectName, StoredObject> listed) throws IOException {
-        inOrder(names, name -> {
-            control.throwIfStopped();
-            Optional<StoredObject> file =
-                    listed.containsKey(name) ? Optional.ofNullable(listed.get(name)) : store.stat(name);
-            if (file.isPresent()) {
-                store.delete(name);
+        inOrder(names, step -> {
+            Map<ObjectName, Long> lengths = new LinkedHashMap<>();
+            ParallelRequests.of(store)
+                    .map(step, (ObjectName name) -> {
+                        control.throwIfStopped();
+                        return listed.containsKey(name) ? Optional.ofNullable(listed.get(name)) : store.stat(name);
+                    })
+                    .forEach(file -> file.ifPresent(found -> lengths.put(found.name(), found.bytes())));
+            delete(store, List.copyOf(lengths.keySet()), control, name -> {
+                long length = lengths.getOrDefault(name, 0L);
                 files.increment();
-                bytes.add(file.get().bytes());
-                control.transferred(file.get().bytes());
-            }
+                bytes.add(length);
+                control.transferred(length);
+            });
         });
     }
 
-    /** Removes the archives in parallel, and the metadata only afterwards, because it may be the only list of the archives. */
-    private void inOrder(List<ObjectName> names, ParallelRequests.Action<ObjectName> removal) throws IOException {
+    /** Removes all archives before any metadata, because that may be the only list of the archives. */
+    private static void inOrder(List<ObjectName> names, ParallelRequests.Action<List<ObjectName>> removal)
+            throws IOException {
         List<ObjectName> archives = new ArrayList<>();
         List<ObjectName> metadata = new ArrayList<>();
         for (ObjectName name : new LinkedHashSet<>(names)) {
             (DataFileName.of(name).filter(DataFileName::isMetadata).isPresent() ? metadata : archives).add(name);
         }
-        ParallelRequests.of(store).forEach(archives, removal);
-        ParallelRequests.of(store).forEach(metadata, removal);
+        removal.run(archives);
+        removal.run(metadata);
+    }
+
+    /** Removes pieces that no backup can ever name. */
+    public void removePieces(Collection<PieceName> names) throws IOException {
+        delete(store.pieces(), names.stream().map(PieceName::file).toList(), control, name -> {});
+    }
+
+    /**
+     * Deletes files in any order, and in batches where the store can. What a batch leaves is deleted singly, so that each error is retried or
+     * reported as that of one file.
+     *
+     * @param deleted receives each file that is gone, on any thread
+     */
+    private static void delete(ObjectStore from, List<ObjectName> names, JobControl job, Consumer<ObjectName> deleted)
+            throws IOException {
+        for (int first = 0; first < names.size(); first += ObjectStore.MAX_BATCH) {
+            job.throwIfStopped();
+            List<ObjectName> batch = names.subList(first, Math.min(names.size(), first + ObjectStore.MAX_BATCH));
+            Set<ObjectName> remaining = new LinkedHashSet<>(from.tryDelete(batch));
+            batch.stream().filter(name -> !remaining.contains(name)).forEach(deleted);
+            ParallelRequests.of(from).forEach(remaining, name -> {
+                job.throwIfStopped();
+                from.delete(name);
+                deleted.accept(name);
+            });
+        }
     }
 
     /** Removes the unfinished writes of backups that have a manifest or tombstone. */

@@ -48,8 +48,6 @@ public final class PieceSweep {
     /** Each listing reads a whole directory, so this many series share one listing. */
     private static final int SERIES_AT_ONCE = 50;
 
-    private static final int REMOVALS_AT_ONCE = 1_000;
-
     private final BackupContext context;
     private final BackupRepository repository;
     private final JobControl control;
@@ -197,13 +195,13 @@ public final class PieceSweep {
             }
             SeriesMarkName.Member writer = new SeriesMarkName.Member(name.series(), name.writer());
             if (listed.contains(writer) && !mayBeUsed.test(name)) {
-                remove(pieces, name, length);
+                remove(name, length);
             } else {
                 keptBytes.merge(name.series(), length, Long::sum);
                 orphans += isOrphan(pieces, writer, listed) ? 1 : 0;
             }
         });
-        removeUnneeded(pieces);
+        removeUnneeded();
     }
 
     /** Returns false if it is not known what a member uses. */
@@ -253,18 +251,15 @@ public final class PieceSweep {
         return unlisted.getOrDefault(writer, false);
     }
 
-    private void remove(PieceStore pieces, PieceName name, long length) throws IOException {
+    private void remove(PieceName name, long length) throws IOException {
         unneeded.put(name, length);
-        if (unneeded.size() == REMOVALS_AT_ONCE) {
-            removeUnneeded(pieces);
+        if (unneeded.size() == ObjectStore.MAX_BATCH) {
+            removeUnneeded();
         }
     }
 
-    private void removeUnneeded(PieceStore pieces) throws IOException {
-        repository.requests().forEach(unneeded.keySet(), name -> {
-            control.throwIfStopped();
-            pieces.remove(name);
-        });
+    private void removeUnneeded() throws IOException {
+        repository.removal(control).removePieces(unneeded.keySet());
         files += unneeded.size();
         bytes += unneeded.values().stream().mapToLong(Long::longValue).sum();
         unneeded.clear();

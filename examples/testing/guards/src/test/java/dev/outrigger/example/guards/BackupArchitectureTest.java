@@ -63,7 +63,8 @@ class BackupArchitectureTest {
     @Test
     void threeClassesDeleteAtALocation() {
         assertThat(callers(call -> call.getTargetOwner().isAssignableTo(STORE.getName())
-                                && Set.of("delete", "removeUnfinished").contains(call.getName()))
+                                && Set.of("delete", "tryDelete", "removeUnfinished")
+                                        .contains(call.getName()))
                         .filter(caller -> !caller.isAssignableTo(STORE.getName()))
                         .map(BackupArchitectureTest::file))
                 .containsOnly("FileRemoval", "PieceStore", "RecordFiles");
