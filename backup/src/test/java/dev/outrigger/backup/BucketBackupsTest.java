@@ -325,4 +325,60 @@ class BucketBackupsTest {
                 .map(call -> call.operation() + " " + call.key())
                 .containsSequence("HeadObject kv/b1-cluster-metadata.json", "PutObject kv/b1-cluster-metadata.json");
     }
+
+    private void backUpTables(int tables) throws IOException {
+        start(builder -> builder);
+        for (int table = 0; table < tables; table++) {
+            at.node.tables.put("t" + table, Map.of("0/data/a", "x"));
+        }
+        assertThat(at.backUp("b1")).startsWith("200");
+        s3.calls.clear();
+    }
+
+    @Test
+    void theArchivesOfABackupGoInOneRequestAndThenItsMetadata() throws Exception {
+        backUpTables(30);
+
+        assertThat(at.run(Method.DELETE, "/backups/b1?last=true").longValue("files"))
+                .isEqualTo(65);
+
+        List<List<String>> batches = s3.calls.stream()
+                .filter(call -> call.operation().equals("DeleteObjects"))
+                .map(FakeS3.Call::deletedKeys)
+                .toList();
+        assertThat(batches).hasSize(2);
+        assertThat(batches.get(0)).hasSize(33).allMatch(key -> key.endsWith(".tar.zst"));
+        assertThat(batches.get(1)).hasSize(32).allMatch(key -> key.endsWith("-metadata.json"));
+        assertThat(s3.calls).hasSizeLessThanOrEqualTo(50);
+    }
+
+    @Test
+    void aStoreWithoutBatchesGetsSingleDeletions() throws Exception {
+        backUpTables(0);
+        s3.answer("DeleteObjects", Answer.error(501, "NotImplemented"));
+
+        assertThat(at.run(Method.DELETE, "/backups/b1?last=true").longValue("files"))
+                .isEqualTo(5);
+
+        assertThat(s3.keys("kv/shard-")).isEmpty();
+    }
+
+    @Test
+    void aTombstoneKeepsItsListWhileOneKeyOfABatchIsRefused() throws Exception {
+        backUpTables(0);
+        String refused = "kv/shard-1-orders-b1.tar.zst";
+        s3.policy = (action, resource) -> !action.equals("s3:DeleteObject") || !resource.endsWith(refused);
+
+        String job = TestNode.jobIdOf(
+                TestNode.awaitResponse(at.node.send(Method.DELETE, "/backups/b1?last=true&location=" + ROOT, "")));
+
+        at.node.await(job, "failed");
+        assertThat(at.node.get("/jobs/" + job)).contains("s3:DeleteObject");
+        assertThat(s3.keys("kv/shard-")).containsExactly(refused);
+        assertThat(s3.keys("kv/orders-")).hasSize(1);
+
+        s3.policy = (action, resource) -> true;
+        assertThat(at.run(Method.POST, "/gc").optionalStrings("deleted")).contains(List.of("b1"));
+        assertThat(s3.keys("kv/shard-")).isEmpty();
+    }
 }

@@ -107,6 +107,9 @@ final class Simulation {
         this.lostDisks = Optional.of(new LostDisks(choices, this, actions, place, checks, time))
                 .filter(any -> hasCalendar && seed / 128 % 2 == 1);
         place.allowParallelRequests(reorders ? Branches.MAX_AT_ONCE : 1);
+        if (seed % 3 == 0) {
+            place.allowBatches();
+        }
         place.setClock(storeClock);
         place.delayListingOfPieces(LISTING_DELAYS.get(seed / 8 % LISTING_DELAYS.size()));
         if (choices.oneIn(2)) {

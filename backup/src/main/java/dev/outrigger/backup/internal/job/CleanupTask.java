@@ -77,9 +77,6 @@ public final class CleanupTask extends StoredBackupTask {
         Optional<Long> recent = Optional.ofNullable(lastCleanup)
                 .filter(last -> request instanceof StoredBackupTaskPayload.AfterBackup
                         && services.nanoTime().getAsLong() - last < INTERVAL.toNanos());
-        if (recent.isEmpty()) {
-            services.repositories().cache().forget(request.location(), context.writer());
-        }
         BackupExpiration expiration = new BackupExpiration(context, repository, control);
         List<BackupId> expired = selection.isPresent() ? expiration.run(selection.get()) : expire(expiration);
         if (expiration.foundForeign() && !request.dryRun()) {

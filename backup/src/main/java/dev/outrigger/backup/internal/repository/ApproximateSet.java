@@ -23,7 +23,12 @@ public final class ApproximateSet {
     }
 
     public void add(String name) {
-        add(hash(name));
+        addFingerprint(fingerprint(name));
+    }
+
+    /** Adds a name of which only the {@linkplain #fingerprint fingerprint} is known. */
+    void addFingerprint(long fingerprint) {
+        add(hash(fingerprint));
     }
 
     private void add(long hash) {
@@ -42,7 +47,7 @@ public final class ApproximateSet {
 
     /** Returns false only if the name was certainly not added. */
     public boolean mayContain(String name) {
-        long hash = hash(name);
+        long hash = hash(fingerprint(name));
         return (hash & skipped) != 0 || slots[slotOf(hash)] != EMPTY;
     }
 
@@ -71,12 +76,18 @@ public final class ApproximateSet {
         return slot;
     }
 
-    /** Returns the 64-bit FNV-1a hash of the characters, with its bits mixed as in SplitMix64. */
-    private long hash(String name) {
-        long hash = 0xcbf29ce484222325L ^ seed;
+    /** Returns the 64-bit FNV-1a hash of the characters, which is the same for all sets. */
+    static long fingerprint(String name) {
+        long hash = 0xcbf29ce484222325L;
         for (int i = 0; i < name.length(); i++) {
             hash = (hash ^ name.charAt(i)) * 0x100000001b3L;
         }
+        return hash;
+    }
+
+    /** Mixes the bits as SplitMix64 does. */
+    private long hash(long fingerprint) {
+        long hash = fingerprint ^ seed;
         hash = (hash ^ (hash >>> 30)) * 0xbf58476d1ce4e5b9L;
         hash = (hash ^ (hash >>> 27)) * 0x94d049bb133111ebL;
         hash ^= hash >>> 31;

@@ -3,8 +3,6 @@ package dev.outrigger.backup.internal.repository;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.StoreWaitTracker;
 import dev.outrigger.backup.internal.format.manifest.BackupContents;
-import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
-import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupSummary.Detail;
 import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.spi.TableName;
@@ -22,17 +20,22 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * What a process knows of the manifests and tombstones at all its locations. <b>An entry counts only if a new listing shows the version of its
  * object, and the reader accepts the same signatures.</b> Both are part of the key, so a manifest that was deleted or put back is read again.
- * Only damage can change a manifest without a new version, which is why readers {@linkplain #forget forget} the summaries now and then.
+ * Only damage can change a manifest without a new version, which is why the cache forgets all content after each {@link #MAX_AGE}.
  *
  * <p>For each version, it has the timestamp of the backup, or the {@link Mark} of anything else. That is enough to skip tombstones, which stay
  * for ever, and to find the backups of a page. It has a {@link BackupSummary} only of the backups that a reader has kept, and removes the least
- * recently used of these first. Safe for use by many threads.
+ * recently used of these first. A {@link BackupFootprint} or {@link LocationOutline} gets only the room that the summaries leave. Safe for use by
+ * many threads.
  */
 public final class BackupCache {
+
+    /** How long damage to a manifest can stay hidden behind its cached content. */
+    public static final Duration MAX_AGE = Duration.ofHours(6);
 
     private static final long MAX_BYTES =
             Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 64);
@@ -55,6 +58,7 @@ public final class BackupCache {
 
     private final Duration patience;
     private final long maxBytes;
+    private final LongSupplier nanoTime;
     private final ObjectVersionMap versions = new ObjectVersionMap();
     private final Map<ObjectVersionMap.Key, CountDownLatch> beingRead = new ConcurrentHashMap<>();
 
@@ -63,7 +67,10 @@ public final class BackupCache {
     private final Map<List<TableName>, WeakReference<List<TableName>>> lists = new WeakHashMap<>();
     private final Map<TableName, TableName> recentNames = new HashMap<>();
     private final TableMemory tables = new TableMemory();
+    private final Map<ObjectVersionMap.Key, BackupFootprint> footprints = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Location, LocationOutline> outlines = new HashMap<>();
     private long entryBytes;
+    private long forgottenAt;
 
     /** What is known of a version that has no timestamp. */
     enum Mark {
@@ -76,7 +83,7 @@ public final class BackupCache {
         ABORTED
     }
 
-    private record Kept(Location location, BackupSummary summary) {
+    private record Kept(BackupSummary summary) {
 
         int bytes() {
             BackupContents contents = summary.contents();
@@ -86,14 +93,24 @@ public final class BackupCache {
         }
     }
 
-    /** @param patience how long a thread waits for another thread's read of the same tombstone, which may hang */
+    /**
+     * Creates a cache for one piece of work, whose content does not age.
+     *
+     * @param patience how long a thread waits for another thread's read of the same tombstone, which may hang
+     */
     public BackupCache(Duration patience) {
-        this(patience, MAX_BYTES);
+        this(patience, () -> 0);
     }
 
-    BackupCache(Duration patience, long maxBytes) {
+    BackupCache(Duration patience, LongSupplier nanoTime) {
+        this(patience, nanoTime, MAX_BYTES);
+    }
+
+    BackupCache(Duration patience, LongSupplier nanoTime, long maxBytes) {
         this.patience = patience;
+        this.nanoTime = nanoTime;
         this.maxBytes = maxBytes;
+        this.forgottenAt = nanoTime.getAsLong();
     }
 
     Optional<Instant> timestamp(ObjectVersionMap.Key version) {
@@ -117,6 +134,7 @@ public final class BackupCache {
     synchronized void putMark(ObjectVersionMap.Key version, Mark mark) {
         versions.put(version, number(mark));
         Optional.ofNullable(summaries.remove(version)).ifPresent(this::release);
+        removeFootprint(version);
     }
 
     private static long number(Mark mark) {
@@ -128,37 +146,87 @@ public final class BackupCache {
     }
 
     synchronized Optional<BackupSummary> summary(ObjectVersionMap.Key version, Detail detail) {
+        forgetIfOld();
         return Optional.ofNullable(summaries.get(version))
                 .map(Kept::summary)
                 .filter(summary -> summary.detail().includes(detail));
     }
 
     /** Keeps a summary, unless the cache has one with more detail. */
-    synchronized void put(Location location, ObjectVersionMap.Key version, BackupSummary summary) {
+    synchronized void put(ObjectVersionMap.Key version, BackupSummary summary) {
+        forgetIfOld();
         Kept earlier = summaries.get(version);
         if (earlier != null && !summary.detail().includes(earlier.summary().detail())) {
             return;
         }
-        Kept kept = new Kept(location, summary);
+        Kept kept = new Kept(summary);
         entryBytes += kept.bytes();
         tables.add(summary);
         Optional.ofNullable(summaries.put(version, kept)).ifPresent(this::release);
+        displaceFootprints(0);
         Iterator<Kept> oldest = summaries.values().iterator();
-        while (entryBytes + tables.bytes() > maxBytes) {
+        while (!hasRoom(0)) {
             release(oldest.next());
             oldest.remove();
         }
     }
 
-    /** Lets the next reader read the manifests of a writer again. */
-    public synchronized void forget(Location location, WriterName writer) {
-        for (Iterator<Kept> all = summaries.values().iterator(); all.hasNext(); ) {
-            Kept kept = all.next();
-            Optional<WriterName> own = kept.summary().contents().origin().map(BackupOrigin::writer);
-            if (kept.location().equals(location) && own.equals(Optional.of(writer))) {
-                release(kept);
-                all.remove();
-            }
+    synchronized Optional<BackupFootprint> footprint(ObjectVersionMap.Key version) {
+        forgetIfOld();
+        return Optional.ofNullable(footprints.get(version));
+    }
+
+    /** Keeps a footprint if it fits. It displaces no other: a cleanup needs them all in turn, so it would then find none. */
+    synchronized void put(ObjectVersionMap.Key version, BackupFootprint footprint) {
+        Optional<BackupFootprint> earlier = footprint(version);
+        long more = footprint.memory() - earlier.map(BackupFootprint::memory).orElse(0L);
+        if (more > 0 && hasRoom(more)) {
+            footprints.put(version, footprint);
+            entryBytes += more;
+        }
+    }
+
+    synchronized void removeFootprint(ObjectVersionMap.Key version) {
+        Optional.ofNullable(footprints.remove(version)).ifPresent(footprint -> entryBytes -= footprint.memory());
+    }
+
+    synchronized Optional<LocationOutline> outline(Location location) {
+        return Optional.ofNullable(outlines.get(location));
+    }
+
+    /** Keeps an outline if it fits. It displaces footprints, since clients list far more often than a cleanup runs. */
+    synchronized void put(Location location, LocationOutline outline) {
+        Optional.ofNullable(outlines.remove(location)).ifPresent(earlier -> entryBytes -= earlier.memory());
+        long bytes = outline.memory();
+        displaceFootprints(bytes);
+        if (hasRoom(bytes)) {
+            outlines.put(location, outline);
+            entryBytes += bytes;
+        }
+    }
+
+    /** Guarded by this. */
+    private void displaceFootprints(long needed) {
+        while (!hasRoom(needed) && !footprints.isEmpty()) {
+            removeFootprint(footprints.keySet().iterator().next());
+        }
+    }
+
+    /** Guarded by this. */
+    private boolean hasRoom(long more) {
+        return entryBytes + tables.bytes() + more <= maxBytes;
+    }
+
+    /** Guarded by this. */
+    private void forgetIfOld() {
+        long now = nanoTime.getAsLong();
+        if (now - forgottenAt >= MAX_AGE.toNanos()) {
+            summaries.values().forEach(this::release);
+            summaries.clear();
+            footprints.clear();
+            outlines.clear();
+            entryBytes = 0;
+            forgottenAt = now;
         }
     }
 

@@ -52,14 +52,23 @@ public final class BackupSummaries {
                 key.flatMap(cache::timestamp), mark != Mark.UNKNOWN && mark != Mark.CORRUPT, mark == Mark.CORRUPT);
     }
 
-    /** Returns a summary that was {@linkplain #keep kept}. Sends no request. */
+    /** Returns a summary that was {@linkplain #keep(BackupSummary) kept}. Sends no request. */
     public Optional<BackupSummary> cached(Entry entry, VerificationHistory checks, Detail detail) {
         return key(entry, checks).flatMap(key -> cache.summary(key, detail));
     }
 
     /** Caches a summary. A reader keeps only what it will need again, so that one scan of a large location does not evict all others. */
     public void keep(BackupSummary summary) {
-        summary.version().ifPresent(version -> cache.put(repository.location(), version, summary));
+        summary.version().ifPresent(version -> cache.put(version, summary));
+    }
+
+    /** Returns the outline that was last {@linkplain #keep(LocationOutline) kept}, however old it is. */
+    public Optional<LocationOutline> outline() {
+        return cache.outline(repository.location());
+    }
+
+    public void keep(LocationOutline outline) {
+        cache.put(repository.location(), outline);
     }
 
     /** Reads afresh, as {@link StoredManifests#readOrMalformed} does. Returns empty if there is no manifest, or a tombstone. */

@@ -89,6 +89,18 @@ public final class ManifestBatchReader {
         return entry.object().flatMap(this::knownTombstone).isPresent();
     }
 
+    /** Returns the footprint of a backup, if the cache has it for the listed version. Each read of a manifest leaves one. Sends no request. */
+    public Optional<BackupFootprint> knownFootprint(Entry entry) {
+        return entry.object().flatMap(listed -> cache.footprint(version(listed, "")));
+    }
+
+    /** Adds the pieces that the lists of a manifest name to its footprint, if the cache has that. */
+    public void keepPieces(Entry entry, String token, long[] encoded) {
+        knownFootprint(entry)
+                .filter(known -> known.facts().token().equals(token))
+                .ifPresent(known -> cache.put(version(entry.object().orElseThrow(), ""), known.withPieces(encoded)));
+    }
+
     private Optional<ManifestStatus> knownTombstone(StoredObject listed) {
         return switch (cache.mark(version(listed, ""))) {
             case DELETED -> Optional.of(ManifestStatus.DELETED);
@@ -197,6 +209,9 @@ public final class ManifestBatchReader {
                     .map(status ->
                             Manifest.tombstone(id, Instant.EPOCH, new HostProduct("unknown", ""), "unknown", status));
             return known.isPresent() ? Optional.of(new Read(known.get(), true)) : readAndRemember(id, listed);
+        } catch (IOException | BadManifestException e) {
+            cache.removeFootprint(version(listed, ""));
+            throw e;
         } finally {
             done.run();
         }
@@ -213,6 +228,8 @@ public final class ManifestBatchReader {
         if (manifest.status().isFinal() && isAsListed && isSigned(document.get(), id)) {
             cache.putMark(
                     version(listed, ""), manifest.status() == ManifestStatus.ABORTED ? Mark.ABORTED : Mark.DELETED);
+        } else if (manifest.status().isBackup() && isAsListed) {
+            cache.put(version(listed, ""), BackupFootprint.of(manifest));
         }
         return Optional.of(new Read(manifest, isAsListed));
     }

@@ -69,11 +69,19 @@ public final class OrphanFinder {
 
     /** Adds the files that a manifest or tombstone names. */
     public void add(Manifest decided) {
-        add(decided.id());
         if (decided.status().isBackup()) {
-            backups.add(decided.id().value());
+            add(BackupFootprint.of(decided));
+        } else {
+            add(decided.id());
+            decided.files().map(BackupFile::name).forEach(file -> files.add(file.value()));
         }
-        decided.files().map(BackupFile::name).forEach(file -> files.add(file.value()));
+    }
+
+    /** Adds the files of a backup that exists. */
+    public void add(BackupFootprint backup) {
+        add(backup.facts().id());
+        backups.add(backup.facts().id().value());
+        backup.addFilesTo(files);
     }
 
     /** Adds a file that was removed, or that a dry run has counted. */

@@ -44,7 +44,7 @@ public final class RepositoryFactory implements BackupRepository.Opener {
     private final int maxParallelRequests;
     private final PendingDamageMarks unwrittenMarks = new PendingDamageMarks();
     private final RecentChangeRecords writtenChanges = new RecentChangeRecords();
-    private final BackupCache cache = new BackupCache(Duration.ofSeconds(1));
+    private final BackupCache cache;
     private final Map<Location, Long> ownWrites = new ConcurrentHashMap<>();
 
     private final Map<Location, StoreCapabilities> knownCapabilities = new ConcurrentHashMap<>();
@@ -68,6 +68,7 @@ public final class RepositoryFactory implements BackupRepository.Opener {
             int maxParallelRequests) {
         this.maxParallelRequests = maxParallelRequests;
         this.checks = checks;
+        this.cache = new BackupCache(Duration.ofSeconds(1), checks.nanoTime());
         this.opener = opener;
         this.signer = signer;
         this.encryption = encryption;
@@ -165,10 +166,6 @@ public final class RepositoryFactory implements BackupRepository.Opener {
                     }
                 },
                 () -> {});
-    }
-
-    public BackupCache cache() {
-        return cache;
     }
 
     public TimedStoreCalls checks() {

@@ -56,6 +56,10 @@ public final class TimedStoreCalls {
         this.nanoTime = nanoTime;
     }
 
+    LongSupplier nanoTime() {
+        return nanoTime;
+    }
+
     /** Sets how to grow and shrink the thread pool of requests, whose few threads must stay free for other locations. */
     public void relieve(Runnable addThread, Runnable removeThread) {
         lane = Optional.of(new Lane(addThread, removeThread));

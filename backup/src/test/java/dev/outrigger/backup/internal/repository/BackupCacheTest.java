@@ -9,7 +9,6 @@ import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
 import dev.outrigger.backup.internal.format.manifest.SigningKey;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.BackupNames;
-import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupCache.Mark;
 import dev.outrigger.backup.internal.repository.BackupSummary.Detail;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader.Entry;
@@ -19,6 +18,7 @@ import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.backup.internal.store.StoredObject;
 import dev.outrigger.backup.spi.TableName;
+import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +35,8 @@ class BackupCacheTest {
     private static final Location LOCATION = Location.parse(TestLocation.LOCATION);
     private static final BackupId ID = new BackupId("b1");
 
-    private final BackupCache cache = new BackupCache(Duration.ZERO, 16 << 20);
+    private final ManualClock clock = new ManualClock();
+    private final BackupCache cache = new BackupCache(Duration.ZERO, clock, 16 << 20);
 
     private TestLocation location;
     private BackupRepository repository;
@@ -72,7 +73,7 @@ class BackupCacheTest {
     }
 
     private void put(int number, List<TableName> tables) {
-        cache.put(LOCATION, key(number), summary.withTables(cache.share(tables), TableSizes.NEGLIGIBLE));
+        cache.put(key(number), summary.withTables(cache.share(tables), TableSizes.NEGLIGIBLE));
     }
 
     private long cached(int backups) {
@@ -108,6 +109,7 @@ class BackupCacheTest {
                 ManifestSigner.with(other).acceptingUnsigned(),
                 first.acceptingUnsigned().accepting(List.of(other)))) {
             assertThat(cached(with(signer), Detail.TABLES)).isEmpty();
+            assertThat(with(signer).listedManifests().knownFootprint(list())).isEmpty();
             assertThat(with(signer)
                             .summaries()
                             .known(list(), VerificationHistory.NONE)
@@ -154,19 +156,39 @@ class BackupCacheTest {
                 .isInstanceOf(StoreException.class);
 
         assertThat(cached(repository, Detail.CONTENTS)).isEmpty();
+        assertThat(repository.listedManifests().knownFootprint(list())).isEmpty();
     }
 
     @Test
-    void onlyTheBackupsOfOneWriterAtOneLocationAreForgotten() throws Exception {
-        WriterName writer = location.context().writer();
+    void allContentIsForgottenWhenItIsOld() throws Exception {
         repository.summaries().keep(summary);
 
-        cache.forget(LOCATION, new WriterName("other"));
-        cache.forget(Location.parse("s3://bucket/other"), writer);
+        clock.advance(BackupCache.MAX_AGE.minusSeconds(1));
         assertThat(cached(repository, Detail.TABLES)).isPresent();
+        assertThat(repository.listedManifests().knownFootprint(list())).isPresent();
 
-        cache.forget(LOCATION, writer);
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(repository.listedManifests().knownFootprint(list())).isEmpty();
         assertThat(cached(repository, Detail.TABLES)).isEmpty();
+    }
+
+    @Test
+    void footprintsGetOnlyTheRoomThatSummariesLeave() throws Exception {
+        BackupFootprint large = repository
+                .listedManifests()
+                .knownFootprint(list())
+                .orElseThrow()
+                .withPieces(new long[125_000]); // A million bytes.
+        IntStream.range(100, 120).forEach(number -> cache.put(key(number), large));
+        assertThat(IntStream.range(100, 120)
+                        .filter(number -> cache.footprint(key(number)).isPresent()))
+                .containsExactlyElementsOf(IntStream.range(100, 116).boxed().toList());
+
+        IntStream.range(0, 16).forEach(number -> put(number, tables(number + "x".repeat(85), 5_750)));
+
+        assertThat(cached(16)).isEqualTo(16);
+        assertThat(IntStream.range(100, 120))
+                .allMatch(number -> cache.footprint(key(number)).isEmpty());
     }
 
     @Test

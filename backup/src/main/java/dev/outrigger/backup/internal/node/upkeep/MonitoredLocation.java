@@ -41,7 +41,6 @@ final class MonitoredLocation {
     private long scannedChanges = -1;
     private long scannedRecords;
     private long dueAt;
-    private long readAllAt;
 
     MonitoredLocation(Location location, JobServices services, AllTablesLostDetector lostTables) {
         this.location = location;
@@ -59,19 +58,9 @@ final class MonitoredLocation {
         // A new change record triggers a scan at once, even while a cleanup or the backup that wrote it still runs.
         long records = services.repositories().writtenChanges();
         if (!call.isRunning() && (records != scannedRecords || (isDue && !isCollected()))) {
-            forgetOldManifests();
             call.tryStart(this::scan);
             scannedChanges = changes;
             scannedRecords = records;
-        }
-    }
-
-    /** Clears the cached manifests now and then. Scans follow each job and read only new ones, but an old one can become unreadable unnoticed. */
-    private synchronized void forgetOldManifests() {
-        long now = services.nanoTime().getAsLong();
-        if (problems().isEmpty() || now - readAllAt >= INTERVAL.toNanos()) {
-            services.repositories().cache().forget(location, services.backup().writer());
-            readAllAt = now;
         }
     }
 

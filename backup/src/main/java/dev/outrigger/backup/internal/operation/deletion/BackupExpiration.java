@@ -29,6 +29,7 @@ import dev.outrigger.internal.text.Sentences;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,9 @@ public final class BackupExpiration {
 
     /** How many backups are deleted together. If the process dies meanwhile, each of them can keep an undecided marker. */
     static final int MAX_AT_ONCE = 100;
+
+    /** How many of the backups that stay a rule reads afresh before it deletes. Damage can leave the version of a manifest unchanged. */
+    static final int NEWEST_READ_AFRESH = 10;
 
     private final BackupContext context;
     private final BackupRepository repository;
@@ -103,9 +107,10 @@ public final class BackupExpiration {
         try {
             rule = reader.read();
             backups = writerBackups.readFor(rule);
-            deletes = !expired(rule, backups).isEmpty();
+            List<BackupId> expired = expired(rule, backups);
+            deletes = !expired.isEmpty();
             if (deletes) {
-                backups = writerBackups.readAfresh();
+                backups = writerBackups.readAfresh(withSuccessors(Set.copyOf(expired), backups));
             }
             // Read the rule again, so that a paused process does not apply outdated settings to newer backups. If it
             // has gained a calendar or an age, the dates were not read, so it keeps all backups.
@@ -126,14 +131,32 @@ public final class BackupExpiration {
         writerBackups.removeUnusedEntries();
 
         writerBackups.removeUnusedDeclarations(Set.of());
+        List<BackupId> confirmed = new ArrayList<>(deletes ? expired(rule, backups) : List.of());
+        confirmed.removeAll(writerBackups.unconfirmed());
         List<BackupId> deleted = delete(
-                deletes ? expired(rule, backups) : List.of(),
+                confirmed,
                 Optional.of(writerBackups),
                 rule.map(DeletedByText::of).orElse(""));
         backups.stream()
                 .filter(backup -> !deleted.contains(backup.id()))
                 .forEach(backup -> remaining.add(context.writer(), backup));
         return deleted;
+    }
+
+    /** Returns the expired backups and those that take their place: the next newer one of each, and the newest that stay. */
+    private static Set<BackupId> withSuccessors(Set<BackupId> expired, List<WriterBackup> backups) {
+        List<BackupId> staying = new ArrayList<>();
+        Set<BackupId> all = new HashSet<>(expired);
+        for (WriterBackup backup :
+                backups.stream().sorted(WriterBackup.NEWEST_FIRST).toList()) {
+            if (expired.contains(backup.id()) && !staying.isEmpty()) {
+                all.add(staying.getLast());
+            } else if (!expired.contains(backup.id()) && !backup.isForeign()) {
+                staying.add(backup.id());
+            }
+        }
+        staying.stream().limit(NEWEST_READ_AFRESH).forEach(all::add);
+        return all;
     }
 
     /** Returns the writer's newest incremental backup, after a rule was applied. Attempts at it may have left pieces. */
@@ -166,7 +189,7 @@ public final class BackupExpiration {
      * @throws IOException if the store fails
      */
     public List<BackupId> run(BackupSelection selection) throws IOException, RejectedRequestException {
-        WriterBackups writerBackups = new WriterBackups(context, repository, selection.writer());
+        WriterBackups writerBackups = WriterBackups.cached(context, repository, selection.writer());
         List<WriterBackup> newestFirst;
         try {
             newestFirst = writerBackups.read().stream()

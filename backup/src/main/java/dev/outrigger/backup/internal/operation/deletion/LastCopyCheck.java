@@ -4,11 +4,12 @@ import dev.outrigger.backup.internal.context.BackupContext;
 import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.context.RejectedRequestException.Reason;
+import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.StoredManifests;
 import dev.outrigger.backup.internal.repository.retention.KeepReason;
 import dev.outrigger.backup.internal.repository.retention.Retention;
 import dev.outrigger.backup.internal.repository.retention.RetentionText;
@@ -59,11 +60,9 @@ final class LastCopyCheck {
                     .readOrMalformed(id)
                     .filter(found -> found.status().isBackup());
             if (manifest.isPresent()) {
-                List<WriterBackup> backups = manifest.get().origin().isPresent()
-                        ? new WriterBackups(
-                                        context,
-                                        repository,
-                                        manifest.get().origin().get().writer())
+                Optional<WriterName> writer = manifest.get().origin().map(BackupOrigin::writer);
+                List<WriterBackup> backups = writer.isPresent()
+                        ? WriterBackups.cached(context, repository, writer.get())
                                 .read()
                         : List.of();
                 if (backups.stream().noneMatch(backup -> backup.id().equals(id))) {
@@ -75,7 +74,7 @@ final class LastCopyCheck {
                 require(id, backups);
             }
         } catch (BadManifestException e) {
-            throw lastCopy(id, "it is unknown whether it has the last copy of a table", String.valueOf(e.getMessage()));
+            throw unknown(id, e);
         }
     }
 
@@ -121,7 +120,7 @@ final class LastCopyCheck {
             if (Retention.lastCopy(other, staying).isEmpty()) {
                 continue; // Newer ones have all that it has. There can be thousands, and the store is asked about each.
             }
-            if (stays(other.id())) {
+            if (stays(other.id(), backup.id())) {
                 staying.add(other);
                 lastCopy = Retention.lastCopy(backup, staying);
             } else {
@@ -143,10 +142,19 @@ final class LastCopyCheck {
                 : "";
     }
 
-    /** Tells whether a backup exists, and nobody deletes it. */
-    private boolean stays(BackupId id) throws IOException {
-        // A deletion removes its marker after it has replaced the manifest, so the order matters.
-        return !isBeingDeleted(id) && repository.manifests().state(id) == StoredManifests.State.EXISTS;
+    /** Tells whether a backup exists, and nobody deletes it. Reads its manifest afresh, since the deletion of another one relies on it. */
+    private boolean stays(BackupId id, BackupId relying) throws IOException, RejectedRequestException {
+        try {
+            // A deletion removes its marker after it has replaced the manifest, so the order matters.
+            return !isBeingDeleted(id)
+                    && repository
+                            .manifests()
+                            .readOrMalformed(id)
+                            .filter(found -> found.status().isBackup())
+                            .isPresent();
+        } catch (BadManifestException e) {
+            throw unknown(relying, e);
+        }
     }
 
     /** Lists the markers of each backup only once. A node that begins to delete it later sees our markers, and does not rely on our backups. */
@@ -155,6 +163,10 @@ final class LastCopyCheck {
             deleted.add(id);
         }
         return deleted.contains(id);
+    }
+
+    private static RejectedRequestException unknown(BackupId id, BadManifestException e) {
+        return lastCopy(id, "it is unknown whether it has the last copy of a table", String.valueOf(e.getMessage()));
     }
 
     private static RejectedRequestException lastCopy(BackupId id, String reason, String remedy) {

@@ -15,6 +15,7 @@ import dev.outrigger.backup.internal.format.names.RepositoryFileName;
 import dev.outrigger.backup.internal.format.names.RepositoryFileName.LockName;
 import dev.outrigger.backup.internal.format.names.RepositoryFileName.ManifestName;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName;
+import dev.outrigger.backup.internal.repository.BackupFootprint;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.OrphanFinder;
@@ -160,13 +161,22 @@ public final class LocationCleanup {
             } else if (file instanceof ManifestName manifest && !locked.contains(manifest.id())) {
                 owners.add(manifest.id());
                 ManifestBatchReader.Entry entry = ManifestBatchReader.Entry.of(manifest.id(), object);
-                if (!manifests.isKnownTombstone(entry)) {
+                Optional<BackupFootprint> known =
+                        manifests.knownFootprint(entry).filter(any -> !expired.contains(manifest.id()));
+                if (known.isPresent()) {
+                    keep(known.get());
+                } else if (!manifests.isKnownTombstone(entry)) {
                     unread.add(entry);
                 }
                 if (unread.size() == BackupDeletion.MAX_AT_ONCE) {
                     collectUnread();
                 }
             }
+        }
+
+        private void keep(BackupFootprint backup) {
+            owners.add(backup);
+            totals.add(backup);
         }
 
         private void collectUnread() throws IOException {
@@ -211,8 +221,13 @@ public final class LocationCleanup {
         }
 
         private void collect(List<Manifest> decided) throws IOException {
-            decided.forEach(owners::add);
-            decided.stream().filter(manifest -> manifest.status().isBackup()).forEach(totals::add);
+            for (Manifest manifest : decided) {
+                if (manifest.status().isBackup()) {
+                    keep(BackupFootprint.of(manifest));
+                } else {
+                    owners.add(manifest);
+                }
+            }
             List<Manifest> deleted = decided.stream()
                     .filter(manifest -> manifest.status() == ManifestStatus.DELETING
                             || (repository.isDryRun() && expired.contains(manifest.id())))

@@ -1,9 +1,9 @@
 package dev.outrigger.backup.internal.repository.retention;
 
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
-import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupFootprint;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -34,11 +34,11 @@ public final class BackupTotals {
         }
     }
 
-    public void add(Manifest backup) {
-        Optional<BackupOrigin> origin = backup.origin();
+    public void add(BackupFootprint backup) {
+        Optional<BackupOrigin> origin = backup.facts().origin();
         add(
                 Group.of(origin.map(BackupOrigin::writer), origin.flatMap(BackupOrigin::rule)),
-                new Total(1, backup.fileBytes()));
+                new Total(1, backup.facts().fileBytes()));
     }
 
     public void add(WriterName writer, WriterBackup backup) {

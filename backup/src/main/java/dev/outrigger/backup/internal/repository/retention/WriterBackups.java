@@ -24,6 +24,7 @@ import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -36,6 +37,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The backups of one writer at a location, by its index: what a deletion decides from, and what the list of backups explains. Used by one
@@ -75,7 +77,9 @@ public final class WriterBackups {
     private List<Listed> listed = List.of();
     private Detail detail = Detail.TABLES;
     private boolean isRefreshed;
-    private boolean isFresh = true;
+
+    /** The summaries that have come from the cache, and were not read afresh since. */
+    private Map<Listed, BackupSummary> unconfirmed = new HashMap<>();
 
     private record Listed(WriterIndexEntry entry, ManifestBatchReader.Entry manifest) {}
 
@@ -84,9 +88,14 @@ public final class WriterBackups {
         this(context, repository, writer, false);
     }
 
-    /** Returns a reader of this node's writer that reads only what the cache lacks. A deletion must call {@link #readAfresh} first. */
+    /** Returns a reader of this node's writer that reads only what the cache lacks. */
     public static WriterBackups cached(BackupContext context, BackupRepository repository) {
-        return new WriterBackups(context, repository, context.writer(), true);
+        return cached(context, repository, context.writer());
+    }
+
+    /** Returns a reader that reads only what the cache lacks. A deletion must read afresh what it deletes, and what it relies on. */
+    public static WriterBackups cached(BackupContext context, BackupRepository repository, WriterName writer) {
+        return new WriterBackups(context, repository, writer, true);
     }
 
     private WriterBackups(BackupContext context, BackupRepository repository, WriterName writer, boolean usesCache) {
@@ -131,9 +140,32 @@ public final class WriterBackups {
         return readManifests(usesCache);
     }
 
-    /** Reads the manifests again if some came from the cache. For the deletion protocol, the first reading then counts only as a pause. */
-    public List<WriterBackup> readAfresh() throws IOException, BadManifestException {
-        return isFresh ? known() : readManifests(false);
+    /**
+     * Reads the manifests of some backups again if they came from the cache. If one differs, reads all again. For the deletion protocol, the first
+     * reading then counts only as a pause.
+     */
+    public List<WriterBackup> readAfresh(Set<BackupId> ids) throws IOException, BadManifestException {
+        List<Listed> wanted = listed.stream()
+                .filter(each -> unconfirmed.containsKey(each)
+                        && ids.contains(each.entry().id()))
+                .toList();
+        Map<Listed, BackupSummary> fresh = new ConcurrentHashMap<>();
+        readAllInto(fresh, wanted);
+        boolean isSame = wanted.stream().allMatch(each -> isSame(fresh.get(each), unconfirmed.remove(each)));
+        return isSame ? known() : readManifests(false);
+    }
+
+    /** A copy of a manifest can have the same version, and a later time at the store. */
+    private boolean isSame(@Nullable BackupSummary fresh, @Nullable BackupSummary cached) {
+        return fresh != null
+                && cached != null
+                && fresh.contents().equals(cached.contents())
+                && (detail != Detail.STORED_AT || fresh.storedAt().equals(cached.storedAt()));
+    }
+
+    /** Returns the backups of which this reader knows only what the cache has. */
+    public Set<BackupId> unconfirmed() {
+        return unconfirmed.keySet().stream().map(each -> each.entry().id()).collect(Collectors.toSet());
     }
 
     private List<WriterBackup> readManifests(boolean fromCache) throws IOException, BadManifestException {
@@ -164,9 +196,15 @@ public final class WriterBackups {
                     .filter(any -> fromCache && !checks.hasBadResult())
                     .ifPresentOrElse(summary -> found.put(each, summary), () -> unread.add(each));
         }
-        isFresh = found.isEmpty();
+        unconfirmed = new HashMap<>(found);
 
         unread.removeIf(each -> manifests.isKnownTombstone(each.manifest()));
+        readAllInto(found, unread);
+        return found;
+    }
+
+    private void readAllInto(Map<Listed, BackupSummary> found, List<Listed> unread)
+            throws IOException, BadManifestException {
         Optional<BadManifestException> malformed =
                 manifests.map(unread, Listed::manifest, each -> readInto(found, each)).stream()
                         .flatMap(Optional::stream)
@@ -174,7 +212,6 @@ public final class WriterBackups {
         if (malformed.isPresent()) {
             throw malformed.get();
         }
-        return found;
     }
 
     private Optional<BadManifestException> readInto(Map<Listed, BackupSummary> found, Listed backup)

@@ -4,6 +4,7 @@ import dev.outrigger.backup.internal.format.names.PieceName;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * An exact set of pieces in bounded memory, with one bit for each. If there are too many, it covers only a part of all names, and
@@ -47,9 +48,29 @@ final class PieceBitSet {
 
     /** Marks a piece, if it is covered. Fewer names may be covered afterwards. */
     synchronized void add(PieceName piece) {
-        Block block = Block.of(piece);
+        add(Block.of(piece), bitOf(piece));
+    }
+
+    /** Marks the covered pieces of one or more sets that were {@linkplain #encode encoded} one after another. */
+    synchronized void addEncoded(long[] numbers) {
+        for (int i = 0; i < numbers.length; i += 3) {
+            add(new Block(numbers[i], numbers[i + 1]), numbers[i + 2]);
+        }
+    }
+
+    /** Returns the set as three numbers for each block, if it covers all names. */
+    synchronized Optional<long[]> encode() {
+        return from > 0 || to < END
+                ? Optional.empty()
+                : Optional.of(blocks.entrySet().stream()
+                        .flatMapToLong(block -> LongStream.of(
+                                block.getKey().group(), block.getKey().index(), block.getValue()))
+                        .toArray());
+    }
+
+    private void add(Block block, long bits) {
         if (covers(block)) {
-            blocks.merge(block, bitOf(piece), (old, bit) -> old | bit);
+            blocks.merge(block, bits, (old, more) -> old | more);
         }
         while (blocks.size() > maxBlocks && to - from > 1) {
             to = from + (to - from) / 2;

@@ -16,6 +16,7 @@ import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.internal.runtime.Log;
 import dev.outrigger.internal.text.Sentences;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -122,25 +124,17 @@ public final class PieceSweep {
         long seed = context.random().nextLong();
         // A backup without its membership file still needs the shared pieces. Its own pieces show that it exists.
         Set<SeriesMarkName.Member> users = new LinkedHashSet<>();
-        pieces.forEach(series, (name, length) -> users.add(new SeriesMarkName.Member(name.series(), name.writer())));
+        Set<SeriesMarkName.Member> withLargeGroup = listWriters(pieces, series, users);
         Set<SeriesMarkName.Member> listed = pieces.members(series);
         users.addAll(listed);
         Map<BackupId, List<SeriesMarkName.Member>> byBackup = users.stream()
                 .filter(member -> !deleted.contains(member.id()))
                 .collect(Collectors.groupingBy(SeriesMarkName.Member::id, LinkedHashMap::new, Collectors.toList()));
-        ManifestBatchReader manifests = repository.listedManifests();
-        Function<BackupId, ManifestBatchReader.Entry> entries = manifests.listById(byBackup.keySet());
-        UsedPieces used = new UsedPieces(repository, entries, control, seed);
+        Function<BackupId, ManifestBatchReader.Entry> entries =
+                repository.listedManifests().listById(byBackup.keySet());
+        UsedPieces used = new UsedPieces(repository, entries, withLargeGroup, control, seed);
         users.stream().filter(member -> deleted.contains(member.id())).forEach(used::addDeleted);
-        manifests.forEachBatch(byBackup.keySet().stream().map(entries).toList(), control, batch -> {
-            for (ManifestBatchReader.Result read : batch) {
-                for (SeriesMarkName.Member member : byBackup.getOrDefault(read.id(), List.of())) {
-                    if (!stopped.contains(member.series()) && !add(member, read, used)) {
-                        stopped.add(member.series());
-                    }
-                }
-            }
-        });
+        readUses(byBackup, entries, used, stopped);
         Set<SeriesMarkName.Member> listedAgain = pieces.members(series);
         stopUnlessAmong(listedAgain, listed, "has just begun", stopped);
         // A listing that lacks a known member, like that of an empty mount point, may lack a new one too.
@@ -167,6 +161,46 @@ public final class PieceSweep {
             used.exact().forEach(reading::done);
         }
         removeUnfinished(pieces, series);
+    }
+
+    /** Adds the writers of all pieces to a set. Returns those that have a piece group with several pieces. */
+    private static Set<SeriesMarkName.Member> listWriters(
+            PieceStore pieces, List<SeriesId> series, Set<SeriesMarkName.Member> writers) throws IOException {
+        Set<SeriesMarkName.Member> withLargeGroup = new HashSet<>();
+        AtomicReference<String> lastGroup = new AtomicReference<>("");
+        pieces.forEach(series, (name, length) -> {
+            SeriesMarkName.Member writer = new SeriesMarkName.Member(name.series(), name.writer());
+            writers.add(writer);
+            if (name.group().value().equals(lastGroup.getAndSet(name.group().value()))) {
+                withLargeGroup.add(writer);
+            }
+        });
+        return withLargeGroup;
+    }
+
+    /** Notes what each backup uses, and stops its series if that is unknown. Reads only the manifests whose listed version is not cached. */
+    private void readUses(
+            Map<BackupId, List<SeriesMarkName.Member>> byBackup,
+            Function<BackupId, ManifestBatchReader.Entry> entries,
+            UsedPieces used,
+            Set<SeriesId> stopped)
+            throws IOException {
+        ManifestBatchReader manifests = repository.listedManifests();
+        List<ManifestBatchReader.Entry> unknown = new ArrayList<>();
+        byBackup.forEach((id, members) -> manifests
+                .knownFootprint(entries.apply(id))
+                .ifPresentOrElse(
+                        backup -> members.forEach(member -> used.add(member, backup)),
+                        () -> unknown.add(entries.apply(id))));
+        manifests.forEachBatch(unknown, control, batch -> {
+            for (ManifestBatchReader.Result read : batch) {
+                for (SeriesMarkName.Member member : byBackup.getOrDefault(read.id(), List.of())) {
+                    if (!stopped.contains(member.series()) && !add(member, read, used)) {
+                        stopped.add(member.series());
+                    }
+                }
+            }
+        });
     }
 
     private void stopUnlessAmong(

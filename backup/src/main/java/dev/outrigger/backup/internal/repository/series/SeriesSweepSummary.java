@@ -1,10 +1,10 @@
 package dev.outrigger.backup.internal.repository.series;
 
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
-import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.WriterName;
+import dev.outrigger.backup.internal.repository.BackupFootprint;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,27 +13,21 @@ import java.util.Optional;
 /** What a sweep has learned about a series from its manifests and tombstones. Used by one thread. */
 final class SeriesSweepSummary {
 
-    /** A shorter piece list that is not embedded counts as this many bytes, to account for the cost of its request. */
-    private static final long MIN_LIST_BYTES = 64 << 10;
-
     private final SeriesId series;
     private final Map<BackupId, String> tokens = new LinkedHashMap<>();
     private Optional<BackupOrigin> newest = Optional.empty();
     private long addedByNewest;
     private long listBytes;
     private int deleted;
+    private boolean hasDivisibleGroup;
 
     SeriesSweepSummary(SeriesId series) {
         this.series = series;
     }
 
-    void addBackup(Manifest backup) {
+    void addBackup(BackupFootprint.Facts backup) {
         tokens.put(backup.id(), backup.token());
-        listBytes += backup.shards()
-                .mapToLong(shard -> Math.max(
-                        shard.file().isEmbedded() ? 0 : MIN_LIST_BYTES,
-                        shard.file().bytes()))
-                .sum();
+        listBytes += backup.listBytes();
         if (sequenceOf(backup.origin()) >= sequenceOf(newest)) {
             newest = backup.origin();
             addedByNewest = backup.addedBytes();
@@ -44,8 +38,10 @@ final class SeriesSweepSummary {
         return origin.map(BackupOrigin::sequence).orElse(0L);
     }
 
-    void addDeleted() {
+    /** @param hasLargeGroup whether a piece group that the backup has written still has several pieces */
+    void addDeleted(boolean hasLargeGroup) {
         deleted++;
+        hasDivisibleGroup |= hasLargeGroup;
     }
 
     SeriesId series() {
@@ -62,9 +58,12 @@ final class SeriesSweepSummary {
         return deleted;
     }
 
-    /** Tells whether a piece group in use can have unused pieces. The backup that has written a group uses all of it. */
+    /**
+     * Tells whether a piece group in use can have unused pieces. The backup that has written a group uses all of it, and so does each user of a
+     * group that has one piece.
+     */
     boolean mayHaveUnusedPieces() {
-        return deleted > 0 && !tokens.isEmpty();
+        return hasDivisibleGroup && !tokens.isEmpty();
     }
 
     boolean isOf(WriterName writer) {

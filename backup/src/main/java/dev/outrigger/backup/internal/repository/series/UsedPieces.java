@@ -10,6 +10,7 @@ import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.repository.ApproximateSet;
+import dev.outrigger.backup.internal.repository.BackupFootprint;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
@@ -19,13 +20,17 @@ import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import dev.outrigger.backup.internal.store.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Finds out for a {@link PieceSweep} which pieces of some series are in use: first the piece groups from the manifests, and then single pieces from
@@ -37,9 +42,19 @@ final class UsedPieces {
     /** Each open list has a buffer. */
     private static final int MAX_OPEN_LISTS = 16;
 
+    /** The cache gets the pieces of a list only if they fill at most this many blocks, which is about 250,000 pieces. */
+    private static final int MAX_LIST_BLOCKS = 4_096;
+
+    /** Limits the memory for the encoded pieces of the backups that are read together. A later sweep caches the others. */
+    private static final int MAX_BATCH_NUMBERS = 250_000;
+
     private final BackupRepository repository;
     private final Function<BackupId, ManifestBatchReader.Entry> entries;
     private final JobControl control;
+
+    /** The writers of the piece groups that have several pieces. */
+    private final Set<SeriesMarkName.Member> withLargeGroup;
+
     private final Map<SeriesId, SeriesSweepSummary> uses = new LinkedHashMap<>();
 
     /** The piece groups that the manifests name. */
@@ -55,11 +70,16 @@ final class UsedPieces {
 
     private record ShardList(BackupId backup, ManifestShard shard) {}
 
+    /** @param pieces encoded for the cache; empty if the list is unusable or there is no room */
+    private record ReadList(ShardList list, Optional<String> failure, Optional<long[]> pieces) {}
+
     UsedPieces(
             BackupRepository repository,
             Function<BackupId, ManifestBatchReader.Entry> entries,
+            Set<SeriesMarkName.Member> withLargeGroup,
             JobControl control,
             long seed) {
+        this.withLargeGroup = withLargeGroup;
         this.entries = entries;
         this.repository = repository;
         this.control = control;
@@ -70,17 +90,21 @@ final class UsedPieces {
     /** Adds the manifest or tombstone of a member. */
     void add(SeriesMarkName.Member member, Manifest decided) {
         if (decided.status().isBackup()) {
-            decided.groups().forEach(group -> groups.add(group.value()));
-            if (decided.series().equals(Optional.of(member.series()))) { // It may have begun again in another one.
-                useOf(member).addBackup(decided);
-            }
+            add(member, BackupFootprint.of(decided));
         } else if (decided.status() != ManifestStatus.ABORTED) {
             addDeleted(member);
         }
     }
 
+    void add(SeriesMarkName.Member member, BackupFootprint backup) {
+        backup.addGroupsTo(groups);
+        if (backup.facts().series().equals(Optional.of(member.series()))) { // It may have begun again in another one.
+            useOf(member).addBackup(backup.facts());
+        }
+    }
+
     void addDeleted(SeriesMarkName.Member member) {
-        useOf(member).addDeleted();
+        useOf(member).addDeleted(withLargeGroup.contains(member));
     }
 
     private SeriesSweepSummary useOf(SeriesMarkName.Member member) {
@@ -96,13 +120,18 @@ final class UsedPieces {
         }
     }
 
-    /** Reads the lists of the chosen series, and marks their pieces. */
+    /** Marks the pieces of the chosen series. Reads the lists of a backup unless the cache has their pieces. */
     void mark(PieceBitSet marks) throws IOException {
         for (SeriesSweepSummary use : uses.values()) {
             if (marked.contains(use.series())) {
-                List<ManifestBatchReader.Entry> backups =
-                        use.tokens().keySet().stream().map(entries).toList();
-                repository.listedManifests().forEachBatch(backups, control, batch -> mark(use, batch, marks));
+                ManifestBatchReader manifests = repository.listedManifests();
+                List<ManifestBatchReader.Entry> unknown = new ArrayList<>();
+                use.tokens().forEach((id, token) -> manifests
+                        .knownFootprint(entries.apply(id))
+                        .filter(known -> known.facts().token().equals(token))
+                        .flatMap(BackupFootprint::pieces)
+                        .ifPresentOrElse(marks::addEncoded, () -> unknown.add(entries.apply(id))));
+                manifests.forEachBatch(unknown, control, batch -> mark(use, batch, marks));
             }
         }
     }
@@ -125,14 +154,35 @@ final class UsedPieces {
             }
         }
         if (marked.contains(use.series())) {
-            PieceStore pieces = repository.pieces();
-            List<Optional<String>> failures =
-                    repository.requests().atMost(MAX_OPEN_LISTS).map(lists, list -> mark(pieces, list.shard(), marks));
-            for (int i = 0; i < lists.size(); i++) {
-                ShardList list = lists.get(i);
-                failures.get(i).ifPresent(reason -> keepWhole(use.series(), list, reason));
-            }
+            markLists(use, lists, marks);
         }
+    }
+
+    /** Marks the pieces of all lists of some backups, and caches them for each backup whose lists are all intact. */
+    private void markLists(SeriesSweepSummary use, List<ShardList> lists, PieceBitSet marks) throws IOException {
+        PieceStore pieces = repository.pieces();
+        AtomicLong room = new AtomicLong(MAX_BATCH_NUMBERS);
+        List<ReadList> read = repository.requests().atMost(MAX_OPEN_LISTS).map(lists, list -> {
+            PieceBitSet own = new PieceBitSet(0, MAX_LIST_BLOCKS);
+            Optional<String> failure = read(pieces, list.shard(), piece -> {
+                marks.add(piece);
+                own.add(piece);
+            });
+            return new ReadList(
+                    list,
+                    failure,
+                    own.encode().filter(numbers -> failure.isEmpty() && room.addAndGet(-numbers.length) >= 0));
+        });
+        read.forEach(each -> each.failure().ifPresent(reason -> keepWhole(use.series(), each.list(), reason)));
+        ManifestBatchReader manifests = repository.listedManifests();
+        read.stream().collect(Collectors.groupingBy(each -> each.list().backup())).forEach((id, all) -> {
+            if (all.stream().allMatch(each -> each.pieces().isPresent())) {
+                long[] encoded = all.stream()
+                        .flatMapToLong(each -> Arrays.stream(each.pieces().orElseThrow()))
+                        .toArray();
+                manifests.keepPieces(entries.apply(id), use.tokens().getOrDefault(id, ""), encoded);
+            }
+        });
     }
 
     private void keepWhole(SeriesId series, ShardList unread, String reason) {
@@ -144,13 +194,14 @@ final class UsedPieces {
         }
     }
 
-    /** Marks the pieces of a list, and returns why it is unusable, if it is. Wrong marks only keep more pieces. Called by several threads. */
-    private Optional<String> mark(PieceStore pieces, ManifestShard shard, PieceBitSet marks) throws IOException {
+    /** Passes on the pieces of a list, and returns why it is unusable, if it is. Wrong marks only keep more pieces. Called by several threads. */
+    private Optional<String> read(PieceStore pieces, ManifestShard shard, Consumer<PieceName> mark)
+            throws IOException {
         control.throwIfStopped();
         try (PieceListReader list = pieces.listUnchecked(shard)) {
             for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {
                 control.throwIfStopped();
-                marks.add(piece.get().name());
+                mark.accept(piece.get().name());
             }
             return Optional.empty();
         } catch (CorruptArchiveException e) {

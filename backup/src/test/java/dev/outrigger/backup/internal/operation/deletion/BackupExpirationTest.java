@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
+import dev.outrigger.backup.internal.repository.retention.WriterBackups;
 import dev.outrigger.backup.internal.repository.series.SweepReadPolicy;
 import dev.outrigger.backup.internal.store.MemoryStore;
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.backup.internal.store.StoredObject;
 import dev.outrigger.testing.Timeouts;
@@ -23,6 +26,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupExpirationTest {
 
@@ -148,5 +153,22 @@ class BackupExpirationTest {
         List<String> before = location.listedIds();
         assertThatThrownBy(() -> expire(store)).isInstanceOf(StoreException.class);
         assertThat(location.listedIds()).isEqualTo(before);
+    }
+
+    /** The rule deletes b1, whose successor is b2, and keeps b2 to b15. The last copy of one table is in b3. */
+    @ParameterizedTest
+    @CsvSource({"b1, false", "b2, false", "b3, false", "b5, true", "b6, false", "b15, false"})
+    void aRuleReadsAfreshWhatItDeletesItsSuccessorAndTheNewest(String damaged, boolean deletes) throws Exception {
+        for (int number = 4; number <= 15; number++) {
+            location.backup("b" + number, "empty");
+        }
+        BackupRepository repository = location.repository(location.store);
+        WriterBackups.cached(location.context(), repository).read();
+        location.store.changeUnnoticed(new ObjectName(TestLocation.manifestName(damaged)), new byte[1]);
+        RetentionRule rule =
+                new RetentionRule(TestLocation.RULE, 14, 0, Optional.empty(), Optional.empty(), Optional.empty());
+
+        assertThat(new BackupExpiration(location.context(), repository, control).run(Optional.of(rule)))
+                .isEqualTo(deletes ? List.of(new BackupId("b1")) : List.of());
     }
 }

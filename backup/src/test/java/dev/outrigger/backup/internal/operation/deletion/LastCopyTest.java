@@ -12,6 +12,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName.Outcome;
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.DamagedFile;
 import dev.outrigger.backup.internal.repository.VerificationRecord;
 import dev.outrigger.backup.internal.repository.VerificationRecords;
@@ -199,5 +200,23 @@ class LastCopyTest {
             assertThatThrownBy(() -> requireOtherCopies(id))
                     .hasMessageContaining("it is unknown whether it has the last copy of a table. The ");
         }
+    }
+
+    @Test
+    void aCachedBackupIsReadAfreshOnlyIfTheDeletionReliesOnIt() throws Exception {
+        for (String id : List.of("b1", "b2", "b3", "b4")) {
+            location.backup(id);
+        }
+        BackupRepository repository = location.repository(location.store);
+        WriterBackups.cached(location.context(), repository).read();
+        BackupDeletion deletion = new BackupDeletion(location.context(), repository);
+
+        location.store.changeUnnoticed(new ObjectName(TestLocation.manifestName("b3")), new byte[1]);
+        deletion.begin(new BackupId("b1"), false);
+
+        location.store.changeUnnoticed(new ObjectName(TestLocation.manifestName("b4")), new byte[1]);
+        assertThatThrownBy(() -> deletion.begin(new BackupId("b2"), false))
+                .hasMessageContaining("it is unknown whether it has the last copy of a table")
+                .hasMessageContaining("b4");
     }
 }

@@ -146,7 +146,7 @@ class LocationCleanupTest {
     }
 
     @Test
-    void aTombstoneOfWhichNoFileIsLeftIsReadOnlyOnce() throws Exception {
+    void aManifestAndATombstoneOfWhichNoFileIsLeftAreReadOnlyOnce() throws Exception {
         location.backup("deleted");
         new BackupDeletion(location.context(), location.repository(location.store))
                 .begin(new BackupId("deleted"), true);
@@ -157,8 +157,8 @@ class LocationCleanupTest {
         watched.setHook(steps);
         location.locationCleanup(watched).run(Optional.empty(), List.of(), SweepReadPolicy.ALWAYS);
         assertThat(steps.startedSteps())
-                .contains("READ " + manifestName("kept"))
-                .noneMatch(step -> step.contains("deleted"));
+                .isNotEmpty()
+                .noneMatch(step -> step.contains("deleted") || step.contains("kept"));
     }
 
     @Test

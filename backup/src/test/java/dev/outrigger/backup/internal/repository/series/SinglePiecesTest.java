@@ -25,6 +25,7 @@ import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.operation.deletion.CleanupResult;
 import dev.outrigger.backup.internal.operation.verify.BackupVerifier;
+import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.pieces.PieceStore;
 import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.internal.store.MemoryStore;
@@ -96,6 +97,23 @@ class SinglePiecesTest {
     }
 
     @Test
+    void aLaterSweepTakesThePiecesOfTheListsFromTheCache() throws Exception {
+        backUp("b1", "b2", "b3", "b4");
+        List<String> reads = new CopyOnWriteArrayList<>();
+        BackupRepository repository = location.repository(recording(reads));
+        markDeleted("b1");
+        new PieceSweep(location.context(), repository, control, SweepReadPolicy.ALWAYS).runAll(Set.of());
+        assertThat(reads).contains(listOf("b3"), listOf("b4"));
+
+        reads.clear();
+        markDeleted("b2");
+        new PieceSweep(location.context(), repository, control, SweepReadPolicy.ALWAYS).runAll(Set.of());
+
+        assertThat(reads).doesNotContain(listOf("b3"), listOf("b4"));
+        assertThat(stored()).isEqualTo(named("b3", "b4"));
+    }
+
+    @Test
     void aDryRunCountsWhatTheDeletionRemoves() throws Exception {
         backUp("b1", "b2");
         Set<String> before = stored();
@@ -122,7 +140,7 @@ class SinglePiecesTest {
                 location.context(), location.repository(recording(reads)), control, SweepReadPolicy.ALWAYS, 1);
         inParts.runAll(Set.of());
 
-        assertThat(reads).hasSizeGreaterThan(2);
+        assertThat(reads).as("only the first pass reads the lists").containsExactly(listOf("b3"), listOf("b4"));
         assertThat(stored()).isEqualTo(named("b3", "b4"));
         assertThat(inParts.files()).isEqualTo(once.files()).isPositive();
         assertThat(inParts.keptBytes()).isEqualTo(once.keptBytes());
