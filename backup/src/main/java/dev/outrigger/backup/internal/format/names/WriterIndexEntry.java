@@ -30,6 +30,11 @@ public record WriterIndexEntry(String writer, long sequence, BackupId id) implem
         return writer.encoded() + "~";
     }
 
+    /** Returns how the names of all entries of this entry's writer begin. */
+    public String writerPrefix() {
+        return writer + "~";
+    }
+
     @Override
     public ObjectName file() {
         return new ObjectName(String.format(Locale.ROOT, "%s~%012d~%s.index", writer, sequence, id));

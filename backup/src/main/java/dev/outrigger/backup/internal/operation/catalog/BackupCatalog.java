@@ -62,7 +62,7 @@ public final class BackupCatalog {
         RetentionExplainer retention = RetentionExplainer.read(context, rule, repository);
         CatalogScan scan = new CatalogScan(
                 repository, retention, position -> after.isEmpty() || position.compareTo(after.get()) > 0, limit);
-        repository.forEach(scan);
+        new CatalogListing(repository, context.writer(), context.ticker()).forEach(scan);
         CatalogScan.Page page = scan.finish();
         List<BackupEntry> entries = entries(repository, page.backups(), retention.describe(page.backups()));
         return new BackupPage(
