@@ -1,10 +1,15 @@
 package dev.outrigger.example.kv;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.outrigger.json.JsonObject;
 import dev.outrigger.json.JsonReader;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -49,9 +54,10 @@ interface BackupLocation extends AutoCloseable {
     /**
      * A backup at the location.
      *
-     * @param files the names of the manifest and of the files in it
+     * @param files the names of the manifest and of the files in it that are not embedded
+     * @param embedded the content of the others, by name
      */
-    record Listed(String id, String status, SortedSet<String> files) {}
+    record Listed(String id, String status, SortedSet<String> files, Map<String, String> embedded) {}
 
     /** Returns the backups at the location, which are those with a manifest. */
     default List<Listed> listed() {
@@ -71,13 +77,21 @@ interface BackupLocation extends AutoCloseable {
     private Listed listed(String name) {
         JsonObject manifest = JsonReader.object(read(name), MAX_MANIFEST);
         SortedSet<String> files = new TreeSet<>(List.of(name));
+        Map<String, String> embedded = new TreeMap<>();
         for (JsonObject table : manifest.objects("tables")) {
             Stream.concat(
                             table.optionalObject("metadata").stream(),
                             table.optionalObjects("shards").orElse(List.of()).stream())
-                    .forEach(file -> files.add(file.string("file")));
+                    .forEach(file -> {
+                        if (file.has("content")) {
+                            byte[] content = Base64.getDecoder().decode(file.string("content"));
+                            embedded.put(file.string("file"), new String(content, UTF_8));
+                        } else {
+                            files.add(file.string("file"));
+                        }
+                    });
         }
-        return new Listed(manifest.string("backup_id"), manifest.string("status"), files);
+        return new Listed(manifest.string("backup_id"), manifest.string("status"), files, embedded);
     }
 
     /**

@@ -30,7 +30,7 @@ final class IncrementalKillRounds {
     private static final int SERIES_LENGTH = 3;
     private static final int BACKUPS_KEPT = 4;
 
-    /** A backup writes at least one piece for each shard. */
+    /** Each generation changes all shards, so its backup writes at least one piece for each. */
     private static final int SHARDS = 16;
 
     /** Values that never change. Their files are large enough for pieces of their own, which later backups share. */

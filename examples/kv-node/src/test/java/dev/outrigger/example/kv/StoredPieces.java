@@ -20,10 +20,16 @@ record StoredPieces(BackupLocation location) {
     }
 
     private Stream<String> namedBy(Listed backup) {
-        return backup.files().stream()
+        return Stream.concat(backup.files().stream(), backup.embedded().keySet().stream())
                 .filter(file -> file.endsWith(".pieces"))
-                .flatMap(list -> new String(location.read(list), UTF_8).lines())
+                .flatMap(list -> text(backup, list).lines())
                 .map(line -> line.substring(0, line.indexOf(' ')));
+    }
+
+    private String text(Listed backup, String list) {
+        return backup.files().contains(list)
+                ? new String(location.read(list), UTF_8)
+                : backup.embedded().get(list);
     }
 
     /** Returns the pieces that none of some backups names. */
