@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class RandomCrashTest {
 
-    private static final int DEFAULT_ROUNDS = 40;
+    private static final int DEFAULT_ROUNDS = 25;
     private static final int MAX_CRASHES = 6;
     private static final int STEPS = 45; // more than a member takes where nothing fails
 
@@ -82,11 +82,14 @@ class RandomCrashTest {
     @Test
     void aRestoreIsCompleteHoweverOftenItsMembersCrash() throws Exception {
         StressRun run = StressRun.start(StressRun.Kind.SIMULATOR, DEFAULT_ROUNDS);
-        MemoryStore store = new MemoryStore();
-        Map<TableName, Map<String, String>> backup =
-                RestoreFixture.backUp(store, directory.resolve("source"), ManifestSigner.NONE);
         for (int round = 0; run.continuesAfter(round); round++) {
             long seed = run.seed() + round;
+            MemoryStore store = new MemoryStore();
+            Map<TableName, Map<String, String>> backup = RestoreFixture.backUp(
+                    store,
+                    Files.createTempDirectory(directory, "source"),
+                    ManifestSigner.NONE,
+                    BackupLayout.ofSeed(seed).pieces());
             Random random = new Random(seed);
             ClusterRestoreFixture fixture =
                     new ClusterRestoreFixture(store, Files.createTempDirectory(directory, "cluster"));

@@ -2,7 +2,10 @@ package dev.outrigger.backup.internal.node.cluster.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.outrigger.backup.BackupLayout;
+import dev.outrigger.backup.StoredBackup;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.node.cluster.restore.RestoreSimulation.Event;
 import dev.outrigger.backup.internal.operation.restore.RestoreFixture;
 import dev.outrigger.backup.internal.store.MemoryStore;
@@ -23,12 +26,18 @@ class RestoreSimulatorTest {
     /** Enough for each event to occur. */
     private static final int HISTORIES = 120;
 
-    private final MemoryStore backups = new MemoryStore();
+    private final Map<BackupLayout, MemoryStore> backups = new EnumMap<>(BackupLayout.class);
     private final Map<Event, Integer> coverage = new EnumMap<>(Event.class);
 
     @BeforeEach
     void backUp(@TempDir Path source) throws Exception {
-        RestoreFixture.backUp(backups, source, ManifestSigner.NONE);
+        for (BackupLayout layout : BackupLayout.values()) {
+            MemoryStore store = new MemoryStore();
+            RestoreFixture.backUp(store, source.resolve(layout.name()), ManifestSigner.NONE, layout.pieces());
+            assertThat(new StoredBackup(store, new BackupId("b1")).manifest().map(BackupLayout::of))
+                    .contains(layout);
+            backups.put(layout, store);
+        }
     }
 
     @Test
@@ -55,7 +64,7 @@ class RestoreSimulatorTest {
 
     private void play(long seed) throws IOException {
         Path directory = TestFiles.directoryInMemory("restore-simulator");
-        RestoreSimulation simulation = new RestoreSimulation(seed, backups, directory);
+        RestoreSimulation simulation = new RestoreSimulation(seed, backups.get(BackupLayout.ofSeed(seed)), directory);
         try {
             simulation.run();
             simulation.events.forEach(event -> coverage.merge(event, 1, Integer::sum));
