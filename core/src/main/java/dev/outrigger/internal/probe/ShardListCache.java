@@ -46,6 +46,9 @@ final class ShardListCache {
 
     private static final int MAX_PAGES_PER_CALL = 16;
 
+    /** The list of so many shards takes about a megabyte, which is not worth further calls for pages. */
+    private static final int FEW_SHARDS = 10_000;
+
     private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** How long the memory of a list is kept while no request needs it. */
@@ -141,7 +144,7 @@ final class ShardListCache {
         if (paused && latest == null) {
             return pending.withoutShards(PAUSED);
         }
-        boolean needsAll = shardCount <= ShardListJson.FEW_SHARDS || !pending.page().isShort();
+        boolean needsAll = shardCount <= FEW_SHARDS || !pending.page().isShort();
         if (!writingAll && (paused || (!invalid && nanoTime.getAsLong() - endedAt < MAX_AGE_NANOS))) {
             ShardListJson list = latest;
             if (failure.isEmpty() && list != null) {
@@ -209,12 +212,14 @@ final class ShardListCache {
                 pages.add(page);
             }
         }
-        if ((all || !pages.isEmpty()) && !start(all ? List.of(ShardPageQuery.ALL) : pages, all)) {
+        if ((all || !pages.isEmpty()) && !start(all ? List.of() : pages)) {
             fail(waiter -> true, BUSY);
         }
     }
 
-    private boolean start(List<ShardPageQuery> pages, boolean all) {
+    /** @param pages empty for the whole list */
+    private boolean start(List<ShardPageQuery> pages) {
+        boolean all = pages.isEmpty();
         if (all) {
             invalid = false;
         }

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A shard with a name has the field {@code "name":"orders-3"} after its id. A named shard may end with {@code "progress":{"done":5,"total":10}}
  * and a {@code "reason"}. The reason is last, so that an entry can be cut before it for anonymous readers.
  *
- * <p>Four fifths of an entry are texts that all entries share. So after the first {@link #FEW_SHARDS} entries, a control character stands for
- * each of these texts until the entry is copied. No name or reason has such a character.
+ * <p>Four fifths of an entry are texts that all entries share. So once a list is large for the heap, a control character stands for
+ * each of these texts until the entry is copied, which then takes longer. No name or reason has such a character.
  *
  * <p>The ops lane fills the list, then several response bodies may read it. Its memory is reused when nobody reads it any more:
  * otherwise a node with 65,536 shards would allocate megabytes for each list. It does not use jackson-core, which takes
@@ -42,9 +42,6 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
 
     /** The length of the array. About 400,000 shards without names: enough for any node, and a limit for a provider that never stops. */
     static final int MAX_BYTES = 48 << 20;
-
-    /** So many shards take about a megabyte, which is not worth saving. */
-    static final int FEW_SHARDS = 10_000;
 
     /** A list must leave the heap to the host. */
     private static final long MAX_MEMORY_BYTES = Runtime.getRuntime().maxMemory() / 8;
@@ -60,21 +57,20 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
 
     private static final ShardCondition[] CONDITIONS = ShardCondition.values();
 
-    /** The shared texts, by the character that stands for them. */
-    private static final byte[][] TEXTS = texts();
+    /** The shared texts, by the character that stands for them. Each array has that character before its text. */
+    private static final byte[][] TEXTS = new byte[' '][];
 
-    private static final int ID = 0;
-    private static final int NAME = 1;
-    private static final int COMMIT_INDEX = 2;
-    private static final int LAST_APPLIED = 3;
-    private static final int DONE = 4;
-    private static final int TOTAL = 5;
-    private static final int REASON = 6;
-    private static final int NULL = 7;
+    private static final byte[] ID = shared(0, "{\"id\":");
+    private static final byte[] NAME = shared(1, ",\"name\":\"");
+    private static final byte[] COMMIT_INDEX = shared(2, ",\"commit_index\":");
+    private static final byte[] LAST_APPLIED = shared(3, ",\"last_applied\":");
+    private static final byte[] DONE = shared(4, ",\"progress\":{\"done\":");
+    private static final byte[] TOTAL = shared(5, ",\"total\":");
+    private static final byte[] REASON = shared(6, ",\"reason\":\"");
+    private static final byte[] NULL = shared(7, "null");
+    private static final byte[][] STATUS = statusFields(8);
 
-    /** The first of two texts for each status: without and with the leadership. */
-    private static final int STATUS = 8;
-
+    private final long maxPlainBytes;
     private final List<byte[]> blocks = new ArrayList<>(List.of(new byte[BLOCK_BYTES]));
 
     /** The block that is being filled, the offset at which it begins among all blocks, and how much of it is used. */
@@ -93,7 +89,10 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
     private int count;
     private boolean truncated;
 
-    /** The pages that the list is filled for, and how many more shards each of them takes. */
+    /** How many of the first entries have their shared texts in full. */
+    private int plainCount;
+
+    /** The pages that the list is filled for, or none for all shards, and how many more shards each of them takes. */
     private ShardPageQuery[] pages = {};
 
     private int[] missing = {};
@@ -104,9 +103,19 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
     /** The number of response bodies that copy from this list at the moment. Changed by the event loop and by other threads. */
     private final AtomicInteger readers = new AtomicInteger();
 
+    ShardListJson() {
+        this(MAX_MEMORY_BYTES / 8);
+    }
+
+    /** @param maxPlainBytes the size from which the shared texts are abbreviated */
+    ShardListJson(long maxPlainBytes) {
+        this.maxPlainBytes = maxPlainBytes;
+    }
+
     /**
      * Replaces the content of the list by those current shards of the provider that are on one of the pages.
      *
+     * @param wanted empty for all shards
      * @return false if they are too many
      * @throws Exception if the provider fails
      */
@@ -122,6 +131,7 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
         used = 0;
         length = 2;
         count = 0;
+        plainCount = 0;
         truncated = false;
         facts = null;
         missing = new int[pages.length];
@@ -155,18 +165,20 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
             return false;
         }
         ensureCapacity();
+        plainCount += blockStart < maxPlainBytes ? 1 : 0;
         int start = used;
         put(ID);
         putNumber(id);
         putString(NAME, ShardNameCheck.validOrNone(name));
-        put(STATUS + 2 * status.ordinal() + (leadership == Leadership.LOCAL ? 1 : 0));
+        put(STATUS[2 * status.ordinal() + (leadership == Leadership.LOCAL ? 1 : 0)]);
         putNumber(term);
         put(COMMIT_INDEX);
         putNumber(commitIndex);
         put(LAST_APPLIED);
         putNumber(lastApplied);
         reasonLengths[count] = facts == null ? 0 : putFacts(facts);
-        length += used - start + "},".length();
+        bytes[used++] = '}';
+        length += used - start + ",".length();
         ids[count] = id;
         ends[count] = blockStart + used;
         conditions[count] = (byte) condition.ordinal();
@@ -176,6 +188,9 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
 
     /** Returns whether a page has taken the shard. None takes a negative id. */
     private boolean addToPages(int id, ShardCondition condition) {
+        if (pages.length == 0) {
+            return id >= 0;
+        }
         boolean taken = false;
         for (int i = 0; i < pages.length; i++) {
             if (missing[i] > 0 && id > pages[i].after() && pages[i].selects(condition)) {
@@ -214,13 +229,15 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
         byte[] block = blocks.get(ends[position] / BLOCK_BYTES);
         int end = ends[position] % BLOCK_BYTES;
         int start = position == 0 ? 0 : Math.max(0, end - (ends[position] - ends[position - 1]));
-        end -= withReason ? 0 : reasonLengths[position];
-        if (position < FEW_SHARDS) {
-            target.put(block, start, end - start);
+        int withheld = withReason || reasonLengths[position] == 0 ? 0 : reasonLengths[position] + "}".length();
+        if (position < plainCount) {
+            target.put(block, start, end - withheld - start);
         } else {
-            target.position(expand(block, start, end, target.array(), target.position()));
+            target.position(expand(block, start, end - withheld, target.array(), target.position()));
         }
-        target.put((byte) '}');
+        if (withheld > 0) {
+            target.put((byte) '}');
+        }
     }
 
     /** Returns the offset in the target after the last byte. */
@@ -230,8 +247,8 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
             int character = block[i] & 0xff;
             if (character < ' ') {
                 byte[] text = TEXTS[character];
-                System.arraycopy(text, 0, target, next, text.length);
-                next += text.length;
+                System.arraycopy(text, 1, target, next, text.length - 1);
+                next += text.length - 1;
             } else {
                 target[next++] = (byte) character;
             }
@@ -270,14 +287,13 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
         }
     }
 
-    private void put(int sharedText) {
-        byte[] text = TEXTS[sharedText];
-        if (count < FEW_SHARDS) {
-            System.arraycopy(text, 0, bytes, used, text.length);
-            used += text.length;
+    private void put(byte[] shared) {
+        if (count < plainCount) {
+            System.arraycopy(shared, 1, bytes, used, shared.length - 1);
+            used += shared.length - 1;
         } else {
-            bytes[used++] = (byte) sharedText;
-            length += text.length - 1;
+            bytes[used++] = shared[0];
+            length += shared.length - 2;
         }
     }
 
@@ -296,7 +312,7 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
     }
 
     /** Writes a field with a printable text, unless that is empty. */
-    private void putString(int field, String text) {
+    private void putString(byte[] field, String text) {
         if (text.isEmpty()) {
             return;
         }
@@ -334,26 +350,20 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
         }
     }
 
-    private static byte[][] texts() {
-        List<String> texts = new ArrayList<>(List.of(
-                "{\"id\":",
-                ",\"name\":\"",
-                ",\"commit_index\":",
-                ",\"last_applied\":",
-                ",\"progress\":{\"done\":",
-                ",\"total\":",
-                ",\"reason\":\"",
-                "null"));
+    private static byte[][] statusFields(int firstCharacter) {
+        byte[][] fields = new byte[2 * ShardStatus.values().length][];
         for (ShardStatus status : ShardStatus.values()) {
+            int i = 2 * status.ordinal();
             String start = ",\"status\":\"" + status.label() + "\",\"is_leader\":";
-            texts.add(start + "false,\"raft_term\":");
-            texts.add(start + "true,\"raft_term\":");
+            fields[i] = shared(firstCharacter + i, start + "false,\"raft_term\":");
+            fields[i + 1] = shared(firstCharacter + i + 1, start + "true,\"raft_term\":");
         }
-        byte[][] encoded = new byte[texts.size()][];
-        for (int i = 0; i < encoded.length; i++) {
-            encoded[i] = texts.get(i).getBytes(US_ASCII);
-        }
-        return encoded;
+        return fields;
+    }
+
+    private static byte[] shared(int character, String text) {
+        TEXTS[character] = ((char) character + text).getBytes(US_ASCII);
+        return TEXTS[character];
     }
 
     /** The schema of one shard. */

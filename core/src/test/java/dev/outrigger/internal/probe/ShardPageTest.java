@@ -2,6 +2,7 @@ package dev.outrigger.internal.probe;
 
 import static dev.outrigger.shard.ShardStatus.DEGRADED;
 import static dev.outrigger.shard.ShardStatus.HEALTHY;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
@@ -13,9 +14,9 @@ import dev.outrigger.shard.NamedShard;
 import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardVisitor;
 import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -162,24 +163,35 @@ class ShardPageTest {
     }
 
     @Test
-    void theLastEntriesOfALongListLookLikeTheFirst() {
+    void abbreviatedEntriesAreCopiedInFull() throws Exception {
         List<NamedShard> named = IntStream.range(0, MANY)
                 .mapToObj(id -> NamedShard.of("\"ü\"-" + (MANY + id))
                         .status(DEGRADED, "a\\b\n")
                         .recovering(id, 0))
                 .toList();
-        start(ShardProvider.named(() -> named));
+        ShardListJson list = new ShardListJson(1 << 20);
+        list.fill(ShardProvider.named(() -> named), List.of());
 
-        assertThat(get("/health").contains(entries(",\"reason\":\"a\\\\b\uFFFD\""))).isTrue();
-        assertThat(client.getAnonymously("/health").contains(entries(""))).isTrue();
+        assertThat(copy(list, true)).isEqualTo(entries(",\"reason\":\"a\\\\b\uFFFD\""));
+        assertThat(copy(list, false)).isEqualTo(entries(""));
     }
 
-    private static String entries(String reason) {
+    private static List<String> copy(ShardListJson list, boolean withReason) {
+        ByteBuffer entry = ByteBuffer.allocate(ShardListJson.MAX_ENTRY_BYTES);
+        return IntStream.range(0, list.count())
+                .mapToObj(position -> {
+                    list.copy(position, withReason, entry.clear());
+                    return new String(entry.array(), 0, entry.position(), UTF_8);
+                })
+                .toList();
+    }
+
+    private static List<String> entries(String reason) {
         return IntStream.range(0, MANY)
                 .mapToObj(id -> "{\"id\":" + id + ",\"name\":\"\\\"ü\\\"-" + (MANY + id)
                         + "\",\"status\":\"unavailable\",\"is_leader\":true,\"raft_term\":null,\"commit_index\":null,"
                         + "\"last_applied\":null,\"progress\":{\"done\":" + id + ",\"total\":null}" + reason + "}")
-                .collect(Collectors.joining(",", "\"shards\":[", "],"));
+                .toList();
     }
 
     private void start(int count) {
