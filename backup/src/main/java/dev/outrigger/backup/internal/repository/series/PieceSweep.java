@@ -61,6 +61,9 @@ public final class PieceSweep {
     /** For each backup that has pieces but was not listed as a member, whether it still lacks a membership file. */
     private final Map<SeriesMarkName.Member, Boolean> unlisted = new HashMap<>();
 
+    /** Whether the series that are being swept are all that have pieces. */
+    private boolean hasAllSeries;
+
     private long files;
     private long bytes;
     private int unfinishedWrites;
@@ -101,7 +104,9 @@ public final class PieceSweep {
             control.log(
                     Sentences.join("No unused file is removed from pieces/, since it cannot be listed", e.describe()));
         }
+        hasAllSeries = all.size() <= SERIES_AT_ONCE;
         run(all, deleted);
+        hasAllSeries = false;
     }
 
     /**
@@ -163,12 +168,25 @@ public final class PieceSweep {
         removeUnfinished(pieces, series);
     }
 
+    /** Lists the pieces of some series. If there are no others, one listing serves them all. */
+    private void forEach(PieceStore pieces, List<SeriesId> series, PieceStore.Visitor visitor) throws IOException {
+        if (hasAllSeries && series.size() > 1) {
+            pieces.forEach((name, length) -> {
+                if (series.contains(name.series())) {
+                    visitor.visit(name, length);
+                }
+            });
+        } else {
+            pieces.forEach(series, visitor);
+        }
+    }
+
     /** Adds the writers of all pieces to a set. Returns those that have a piece group with several pieces. */
-    private static Set<SeriesMarkName.Member> listWriters(
+    private Set<SeriesMarkName.Member> listWriters(
             PieceStore pieces, List<SeriesId> series, Set<SeriesMarkName.Member> writers) throws IOException {
         Set<SeriesMarkName.Member> withLargeGroup = new HashSet<>();
         AtomicReference<String> lastGroup = new AtomicReference<>("");
-        pieces.forEach(series, (name, length) -> {
+        forEach(pieces, series, (name, length) -> {
             SeriesMarkName.Member writer = new SeriesMarkName.Member(name.series(), name.writer());
             writers.add(writer);
             if (name.group().value().equals(lastGroup.getAndSet(name.group().value()))) {
@@ -223,7 +241,7 @@ public final class PieceSweep {
             Predicate<PieceName> isCovered,
             Predicate<PieceName> mayBeUsed)
             throws IOException {
-        pieces.forEach(series, (name, length) -> {
+        forEach(pieces, series, (name, length) -> {
             if (!isCovered.test(name)) {
                 return;
             }
