@@ -110,6 +110,14 @@ class S3StoreTest extends ObjectStoreContract {
     }
 
     @Test
+    void theServerConfirmsAWholeBatch() throws IOException {
+        write(NAME, HELLO);
+
+        assertThat(store().tryDelete(List.of(NAME, new ObjectName("missing")))).isEmpty();
+        assertThat(store().stat(NAME)).isEmpty();
+    }
+
+    @Test
     void aPrefixEndsAtItsSlash() throws Exception {
         at(prefix + "b").putIfAbsent(NAME, HELLO);
         at(prefix + "/deeper").putIfAbsent(NAME, HELLO);

@@ -64,6 +64,17 @@ final class SeaweedFsStoreTest {
             assertThat(store().caveats()).isEqualTo(caveats);
         }
 
+        @Test
+        void theServerConfirmsAWholeBatch() throws IOException {
+            List<ObjectName> names = List.of(new ObjectName("a&b~1"), new ObjectName("c"));
+            for (ObjectName name : names) {
+                store().replace(name, new byte[1]);
+            }
+
+            assertThat(store().tryDelete(names)).isEmpty();
+            assertThat(store().list("", "", 1_000)).isEmpty();
+        }
+
         /** With versions, the name {@code n-0998} comes on the second page, after those that begin with it. */
         @Test
         void aListingOfSeveralPagesHasEachNameOnceAndInOrder() throws IOException {
