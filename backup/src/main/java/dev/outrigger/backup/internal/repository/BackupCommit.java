@@ -1,6 +1,7 @@
 package dev.outrigger.backup.internal.repository;
 
 import dev.outrigger.backup.internal.context.BackupContext;
+import dev.outrigger.backup.internal.format.manifest.BackupFile;
 import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
@@ -49,7 +50,15 @@ public final class BackupCommit {
      * @throws BadManifestException if not, because it is too large or the host provided invalid values
      */
     public void requireReadable(Manifest manifest) throws BadManifestException {
-        codec.decode(codec.encode(manifest), id);
+        byte[] document = codec.encode(manifest);
+        long bytes = document.length
+                - manifest.files().mapToLong(BackupFile::embeddedBytes).sum();
+        if (bytes > ManifestCodec.MAX_BYTES_OF_ENTRIES) {
+            throw new BadManifestException("The backup has too many tables or shards: its manifest would have " + bytes
+                    + " bytes, more than the limit of " + ManifestCodec.MAX_BYTES_OF_ENTRIES
+                    + ". Back up fewer tables at once, with table_names.");
+        }
+        codec.decode(document, id);
     }
 
     /**

@@ -203,6 +203,14 @@ public final class FileRemoval {
                 .map(BackupFile::name)
                 .toList();
         collect(named, BatchObjectLookup.findDataFiles(store, named));
+        // These go with the tombstone's list. They count, because the size of a backup includes them.
+        tombstones.stream()
+                .flatMap(Manifest::files)
+                .filter(BackupFile::isEmbedded)
+                .forEach(file -> {
+                    files.increment();
+                    bytes.add(file.bytes());
+                });
         StoredLocks locks = new StoredLocks(store, signer);
         ParallelRequests requests = ParallelRequests.of(store);
         List<Boolean> locked = requests.map(tombstones, tombstone -> locks.isLocked(tombstone.id()));

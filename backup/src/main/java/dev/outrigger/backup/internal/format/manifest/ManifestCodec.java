@@ -29,8 +29,10 @@ public class ManifestCodec {
     /** By how much embedded files may lengthen a manifest. Each reader of the manifest downloads them. */
     public static final int MAX_EMBEDDED_BYTES = 2 * 1024 * 1024;
 
-    /** Embedded files come on top of 16 MiB for all else, so they never take the room of a shard. */
-    public static final int MAX_BYTES = 16 * 1024 * 1024 + MAX_EMBEDDED_BYTES;
+    /** The limit of a new manifest without its embedded files. They come on top, so they never take the room of a shard. */
+    public static final int MAX_BYTES_OF_ENTRIES = 16 * 1024 * 1024;
+
+    public static final int MAX_BYTES = MAX_BYTES_OF_ENTRIES + MAX_EMBEDDED_BYTES;
 
     /** What a shard needs at least besides the name of its file: the names of the fields, and two hashes. */
     private static final int MIN_SHARD_BYTES = 136;

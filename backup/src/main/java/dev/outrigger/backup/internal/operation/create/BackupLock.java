@@ -207,7 +207,7 @@ final class BackupLock {
      */
     synchronized void expect(TableName table, List<Integer> shards) {
         Optional.ofNullable(completed.remove(table)).ifPresent(old -> manifestBytes -= minBytes(old));
-        if (ManifestCodec.minBytes(names, table, shards.size()) <= ManifestCodec.MAX_BYTES) {
+        if (ManifestCodec.minBytes(names, table, shards.size()) <= ManifestCodec.MAX_BYTES_OF_ENTRIES) {
             expected.put(table, shards);
         }
     }
@@ -221,7 +221,7 @@ final class BackupLock {
     LockedTable take(TableName table, List<Integer> shards, boolean metadataFirst) throws IOException {
         Optional<LockedTable> found;
         synchronized (this) {
-            if (manifestBytes + ManifestCodec.minBytes(names, table, shards.size()) > ManifestCodec.MAX_BYTES) {
+            if (manifestBytes + ManifestCodec.minBytes(names, table, shards.size()) > ManifestCodec.MAX_BYTES_OF_ENTRIES) {
                 throw new TooManyShardsException(table, shards.size());
             }
             found = reserved.take(table, shards, metadataFirst);

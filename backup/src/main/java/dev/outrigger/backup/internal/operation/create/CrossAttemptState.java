@@ -126,6 +126,11 @@ public final class CrossAttemptState implements AutoCloseable {
         return budget;
     }
 
+    /** Called before an attempt closes the tables that it keeps. */
+    void forgetOwnPieces() {
+        withOwnPiece.clear();
+    }
+
     boolean hasOwnPiece() {
         return !withOwnPiece.isEmpty();
     }

@@ -1,5 +1,7 @@
 package dev.outrigger.backup.internal.operation.create;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.outrigger.backup.internal.format.Damage;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
@@ -25,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -82,6 +85,8 @@ final class PreCommitFileCheck {
         List<ManifestShard> embedded = shards.stream()
                 .filter(shard -> shard.file().isEmbedded() && shard.hasAddedPieces())
                 .toList();
+        Map<Boolean, List<ManifestShard>> byEmbedding = shards.stream()
+                .collect(Collectors.partitioningBy(shard -> shard.file().isEmbedded()));
         boolean areListsRead = true;
         try (PieceListing listing = new PieceListing(attempt.context().pieces().spoolDirectory())) {
             ParallelRequest<Boolean> hasEnded = new ParallelRequest<>(() -> repository.hasEnded(series));
@@ -105,7 +110,9 @@ final class PreCommitFileCheck {
             }
             dates.add(member.get().flatMap(Protection::lockedUntil));
             requireUnchanged(others, found.get());
-            if (!haveTheirPieces(series, shards, listing)) {
+            // The embedded lists come first, because the store may refuse to return the others.
+            if (!haveTheirPieces(series, requireNonNull(byEmbedding.get(true)), listing)
+                    || !haveTheirPieces(series, requireNonNull(byEmbedding.get(false)), listing)) {
                 return false;
             }
         } catch (ArchivedObjectsException e) {
@@ -116,15 +123,15 @@ final class PreCommitFileCheck {
         if (!areListsRead || areAllLocked()) {
             requireUnchanged(lists, lookUp(lists));
         }
-        if (areAllLocked()) { // In place of an embedded list, the last piece that was written for it has the date.
-            dates.addAll(repository
-                    .requests()
-                    .map(
-                            embedded,
-                            (ManifestShard shard) ->
-                                    pieces.protection(ownPieces(shard).getLast()).flatMap(Protection::lockedUntil)));
+        if (areAllLocked()) {
+            dates.addAll(repository.requests().map(embedded, this::lastPieceLockedUntil));
         }
         return true;
+    }
+
+    /** In place of an embedded list, the last piece that was written for it has the date. */
+    private Optional<Instant> lastPieceLockedUntil(ManifestShard shard) throws IOException {
+        return repository.pieces().protection(ownPieces(shard).getLast()).flatMap(Protection::lockedUntil);
     }
 
     /** Returns the pieces of an embedded list that this backup has written. */

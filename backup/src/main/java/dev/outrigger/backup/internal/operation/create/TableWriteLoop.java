@@ -3,6 +3,7 @@ package dev.outrigger.backup.internal.operation.create;
 import dev.outrigger.backup.internal.context.Interrupts;
 import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.JobStoppedException;
+import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.host.StaleSnapshotException;
 import dev.outrigger.backup.internal.host.TableException;
@@ -196,7 +197,13 @@ final class TableWriteLoop {
                 }
             }
         }
-        return kept;
+        snapshots.forgetOwnPieces();
+        // Unchanged tables rely on the piece that another one has written. If that one is gone, they cost no upload.
+        boolean lacksOwnPiece = attempt.series().isPresent()
+                && kept.values().stream()
+                        .flatMap(table -> table.shards().stream())
+                        .noneMatch(ManifestShard::hasAddedPieces);
+        return lacksOwnPiece ? Map.of() : kept;
     }
 
     private void handle(RunningTables.Running ended) throws IOException, BackupConflictException {

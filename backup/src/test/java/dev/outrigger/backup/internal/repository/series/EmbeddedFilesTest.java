@@ -26,6 +26,7 @@ import dev.outrigger.backup.internal.store.MemoryStore.Operation;
 import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.backup.internal.store.StoreFullException;
 import dev.outrigger.backup.internal.store.StoredObject;
+import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -179,16 +180,7 @@ class EmbeddedFilesTest {
     @Test
     void aResumedBackupKeepsItsCompleteTables() throws Exception {
         location.tables.put("writers", Map.of("0/data", "last"));
-        MemoryStore dying = location.store.newClient();
-        dying.setHook(new MemoryStore.Hook() {
-            @Override
-            public void before(Operation operation, String name) throws IOException {
-                if (operation == Operation.PUT_IF_ABSENT && name.equals(TestLocation.manifestName("b1"))) {
-                    throw new StoreException(StoreException.Kind.WAIT, "no answer");
-                }
-            }
-        });
-        assertThatThrownBy(location.attempt(dying, "node-1", "b1")::run).isInstanceOf(StoreException.class);
+        stopBeforeTheCommit("b1");
         List<StoredObject> written = pieces();
 
         location.attempt(location.store, "node-1", "b1").run();
@@ -196,6 +188,17 @@ class EmbeddedFilesTest {
         assertThat(pieces()).isEqualTo(written);
         assertThat(manifest("b1").files()).allMatch(BackupFile::isEmbedded);
         assertThat(location.verify("b1").isFine()).isTrue();
+    }
+
+    @Test
+    void aResumedBackupWritesAPieceOfItsOwnAlthoughItsFirstTableWasDropped() throws Exception {
+        location.backup("b1");
+        stopBeforeTheCommit("b2");
+        location.tables.remove(new TableName("empty"));
+
+        location.attempt(location.store, "node-1", "b2").run();
+
+        assertThat(manifest("b2").shards()).anyMatch(ManifestShard::hasAddedPieces);
     }
 
     /** The first is still Base64. */
@@ -264,6 +267,19 @@ class EmbeddedFilesTest {
         });
         location.attempt(store, "node-1", id).run();
         return requests;
+    }
+
+    private void stopBeforeTheCommit(String id) {
+        MemoryStore dying = location.store.newClient();
+        dying.setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(Operation operation, String name) throws IOException {
+                if (operation == Operation.PUT_IF_ABSENT && name.equals(TestLocation.manifestName(id))) {
+                    throw new StoreException(StoreException.Kind.WAIT, "no answer");
+                }
+            }
+        });
+        assertThatThrownBy(location.attempt(dying, "node-1", id)::run).isInstanceOf(StoreException.class);
     }
 
     private interface Step {
