@@ -153,12 +153,14 @@ class LargestBackupTest {
                                     .string("last_error"))
                             .contains("do not fit into the manifest");
                 case "restore" -> await("completed", send(Method.POST, "/restore", request));
-                case "delete" -> await("completed", send(Method.DELETE, "/backups/b1?wait=0&last=true&location=" + location, ""));
+                case "delete" ->
+                    await("completed", send(Method.DELETE, "/backups/b1?wait=0&last=true&location=" + location, ""));
                 default ->
                     assertThat(send(Method.GET, "/backups?location=" + location, "")
                                     .objects("backups"))
                             .isNotEmpty()
-                            .allSatisfy(backup -> assertThat(backup.string("status")).isEqualTo("completed"));
+                            .allSatisfy(backup ->
+                                    assertThat(backup.string("status")).isEqualTo("completed"));
             }
         }
 

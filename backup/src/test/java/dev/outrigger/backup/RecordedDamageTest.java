@@ -32,9 +32,10 @@ class RecordedDamageTest {
     void makeTwoBackups(@TempDir Path directory) throws IOException {
         node = new TestNode(
                         directory,
-                        builder -> builder.withoutEmbedding().policy(BackupPolicy.at(TEST_LOCATION)
-                                .incremental(5)
-                                .backupEvery(Duration.ofDays(1), Duration.ZERO)))
+                        builder -> builder.withoutEmbedding()
+                                .policy(BackupPolicy.at(TEST_LOCATION)
+                                        .incremental(5)
+                                        .backupEvery(Duration.ofDays(1), Duration.ZERO)))
                 .start();
         node.tables.allowTestRestores();
         node.tables.put("users", Map.of("0/large", Operator.LARGE));

@@ -210,7 +210,8 @@ public final class JsonReader {
                 throw error("a field is there twice");
             }
             parser.nextToken();
-            Object value = specialHere.getOrDefault(name, JsonReader::readMember).read(this);
+            Object value =
+                    specialHere.getOrDefault(name, JsonReader::readMember).read(this);
             fields.put(name, discarding ? null : value);
         }
         depth--;

@@ -25,7 +25,8 @@ class JsonReaderTest {
         String elements = IntStream.range(0, 30_000)
                 .mapToObj(i -> "{\"id\": " + i + ", \"text\":\"é€🌱\\n" + i + "\",\"in\":[{\"a\":1}]}")
                 .collect(joining(" ,\r\n"));
-        String document = "{\"é\":{\"a\":2},\"tables\":[{\"shards\":[" + elements + "]},{}],\"raw\":[" + elements + "],\"n\":12}";
+        String document =
+                "{\"é\":{\"a\":2},\"tables\":[{\"shards\":[" + elements + "]},{}],\"raw\":[" + elements + "],\"n\":12}";
 
         JsonObject read = JsonReader.object(document.getBytes(UTF_8), Integer.MAX_VALUE, Set.of("raw", "n"));
 

@@ -66,7 +66,9 @@ final class ManyNamedShardsTest {
         await(path)
                 .ignoreExceptions()
                 .until(() -> !node.isAlive() || Http.get(port, path).body().contains(part));
-        assertThat(node.isAlive()).as(Files.readString(directory.resolve("log"))).isTrue();
+        assertThat(node.isAlive())
+                .as(Files.readString(directory.resolve("log")))
+                .isTrue();
     }
 
     private void start(State state) throws IOException {

@@ -92,8 +92,9 @@ final class SmallHeapTest {
     void nearlyAllConnectionsCanSendTheLargestRequestAtOnce() throws Exception {
         start();
         String body = "x".repeat(64 * 1024);
-        String head = "POST /echo?" + "q".repeat(8_000) + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\nContent-Length: "
-                + body.length() + "\r\n" + ("Pad: " + "p".repeat(160) + "\r\n").repeat(95) + "\r\n";
+        String head =
+                "POST /echo?" + "q".repeat(8_000) + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\nContent-Length: "
+                        + body.length() + "\r\n" + ("Pad: " + "p".repeat(160) + "\r\n").repeat(95) + "\r\n";
         for (int i = 0; i < 250; i++) {
             connect().send(head + body.substring(1));
         }

@@ -84,7 +84,8 @@ final class EmbeddingChecks {
     void addOfMember(SimulatedProcess process, TableName table, List<ManifestShard> shards) {
         for (ManifestShard shard : shards) {
             if (shard.file().isEmbedded() && ofMembers.add(shard.file().name())) {
-                skips.embedded(shard.file().name(), readings.get(process).byShard.get(new Shard(table, shard.id())));
+                skips.embedded(
+                        shard.file().name(), readings.get(process).byShard.get(new Shard(table, shard.id())));
             }
         }
     }

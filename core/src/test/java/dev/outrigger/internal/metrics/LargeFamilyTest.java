@@ -62,11 +62,15 @@ class LargeFamilyTest {
         private Endless() {}
 
         public static void main(String[] arguments) {
-            BucketBounds bounds = BucketBounds.of(IntStream.range(1, 100).asDoubleStream().toArray());
+            BucketBounds bounds =
+                    BucketBounds.of(IntStream.range(1, 100).asDoubleStream().toArray());
             List<MetricFamily> families = List.of(
                     family(MetricType.GAUGE, -1, (out, i) -> out.value(labels(i), 1)),
                     family(MetricType.GAUGE, -1, (out, i) -> out.value(Labels.of("a", "€".repeat(999) + i), 1)),
-                    family(MetricType.GAUGE, -1, (out, i) -> out.sample(SampleSuffix.NONE, List.of("a"), List.of("" + i), 1)),
+                    family(
+                            MetricType.GAUGE,
+                            -1,
+                            (out, i) -> out.sample(SampleSuffix.NONE, List.of("a"), List.of("" + i), 1)),
                     family(MetricType.STATE_SET, -1, (out, i) -> out.state(Labels.none(), "state-" + i, true)),
                     family(MetricType.SUMMARY, -1, (out, i) -> out.summary(labels(i), 1, 1)),
                     family(MetricType.HISTOGRAM, -1, (out, i) -> out.histogram(labels(i), bounds, new long[100], 1)),

@@ -62,7 +62,9 @@ class ShardPageTest {
     void theMemoryOfAPageDoesNotGrowWithTheList() {
         allocatedForPage(MANY); // Loads the classes.
 
-        assertThat(allocatedForPage(TOO_MANY)).isLessThan(allocatedForPage(MANY) + 20_000).isLessThan(200_000);
+        assertThat(allocatedForPage(TOO_MANY))
+                .isLessThan(allocatedForPage(MANY) + 20_000)
+                .isLessThan(200_000);
     }
 
     private long allocatedForPage(int count) {
@@ -215,6 +217,9 @@ class ShardPageTest {
     }
 
     private static List<Integer> ids(String response) {
-        return ID.matcher(response).results().map(id -> Integer.valueOf(id.group(1))).toList();
+        return ID.matcher(response)
+                .results()
+                .map(id -> Integer.valueOf(id.group(1)))
+                .toList();
     }
 }

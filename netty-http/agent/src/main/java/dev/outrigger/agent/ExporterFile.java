@@ -48,7 +48,8 @@ record ExporterFile(JmxRules rules, int ruleCount, Duration startDelay, boolean 
         root.mappings("metricCustomizers").forEach(customizer -> addCustomizer(customizer, rules));
         List<YamlMapping> listed = root.mappings("rules");
         if (listed.size() > MAX_RULES) {
-            throw root.expected("rules", "at most " + MAX_RULES + " rules. Join similar rules by a group in their pattern");
+            throw root.expected(
+                    "rules", "at most " + MAX_RULES + " rules. Join similar rules by a group in their pattern");
         }
         listed.forEach(rule -> rules.rule(rule(rule)));
         if (!root.hasValue("rules")) {

@@ -74,11 +74,15 @@ public final class AllowedLocations {
         Map<FileLocation, Path> around = new HashMap<>();
         // This includes a root below another root: the first write would create it on the wrong disk.
         for (FileLocation root : fileRoots().filter(r -> r.contains(location)).toList()) {
-            around.put(root, realDirectory(root)
-                    .orElseThrow(() -> new StoreException(
-                            Kind.WAIT,
-                            "The directory " + root.directory() + " for backups does not exist or cannot be entered.",
-                            "Mount its disk, create it or check its permissions: the node does not create it.")));
+            around.put(
+                    root,
+                    realDirectory(root)
+                            .orElseThrow(
+                                    () -> new StoreException(
+                                            Kind.WAIT,
+                                            "The directory " + root.directory()
+                                                    + " for backups does not exist or cannot be entered.",
+                                            "Mount its disk, create it or check its permissions: the node does not create it.")));
         }
         return around;
     }

@@ -137,7 +137,8 @@ class ManyTablesTest {
         long least = Long.MAX_VALUE;
         DirectoryTablesBuilder builder = host.builder();
         // A volume that is short of space lets each restore look at the replaced copies of all tables.
-        BuilderSettings.of(builder).volume = path -> directory.resolve("no sizes").toFile();
+        BuilderSettings.of(builder).volume =
+                path -> directory.resolve("no sizes").toFile();
         try (DirectoryTables tables = builder.open()) {
             List<TableName> names = tables.tables();
             for (TableName table : names.subList(0, MEASURED)) {

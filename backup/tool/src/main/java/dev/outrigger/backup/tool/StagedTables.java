@@ -221,7 +221,8 @@ final class StagedTables {
                 for (Path path : change.apply(table)) {
                     disk.add(root.relativize(path).toString());
                 }
-                disk.add(root.relativize(staging.table(restore.restore(), table)).toString());
+                disk.add(
+                        root.relativize(staging.table(restore.restore(), table)).toString());
             }
             disk.add("");
             disk.await();

@@ -53,10 +53,12 @@ class ReleasedBackupsTest extends ToolTestBase {
         assertThat(paths).hasSizeGreaterThan(1);
         for (String path : paths) {
             String to = "one-" + paths.indexOf(path);
-            Run.in(home, Stream.concat(
-                                    Stream.of((extract + " --table orders --shard 0 --to " + to).split(" ")),
-                                    Stream.of("--file", path))
-                            .toArray(String[]::new))
+            Run.in(
+                            home,
+                            Stream.concat(
+                                            Stream.of((extract + " --table orders --shard 0 --to " + to).split(" ")),
+                                            Stream.of("--file", path))
+                                    .toArray(String[]::new))
                     .succeeded();
             Path whole = home.resolve("all/orders/0").resolve(path);
             assertThat(home.resolve(to).resolve(whole.getFileName())).hasSameBinaryContentAs(whole);

@@ -221,7 +221,8 @@ final class BackupLock {
     LockedTable take(TableName table, List<Integer> shards, boolean metadataFirst) throws IOException {
         Optional<LockedTable> found;
         synchronized (this) {
-            if (manifestBytes + ManifestCodec.minBytes(names, table, shards.size()) > ManifestCodec.MAX_BYTES_OF_ENTRIES) {
+            if (manifestBytes + ManifestCodec.minBytes(names, table, shards.size())
+                    > ManifestCodec.MAX_BYTES_OF_ENTRIES) {
                 throw new TooManyShardsException(table, shards.size());
             }
             found = reserved.take(table, shards, metadataFirst);

@@ -48,7 +48,13 @@ final class LocalSnapshotWriter implements ShardBackup.Listener {
         this.backup = new TableBackup(files.name(), attempt);
         this.metadata = new Subtask<>(() -> backup.storeMetadata(document, mayEmbedMetadata));
         this.shards = new ShardBackup(
-                workers, files.name(), request.id(), attempt.timeOfNextTable(), attempt.bases(), attempt.budget(), this);
+                workers,
+                files.name(),
+                request.id(),
+                attempt.timeOfNextTable(),
+                attempt.bases(),
+                attempt.budget(),
+                this);
     }
 
     ShardBackup shards() {

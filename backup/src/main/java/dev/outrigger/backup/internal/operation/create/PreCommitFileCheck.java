@@ -96,12 +96,7 @@ final class PreCommitFileCheck {
             ParallelRequest<Boolean> isArchived = new ParallelRequest<>(() -> isArchived(pieces, embedded));
             repository
                     .requests()
-                    .all(
-                            hasEnded,
-                            found,
-                            member,
-                            isArchived,
-                            () -> pieces.listAll(series, listing, attempt.control()));
+                    .all(hasEnded, found, member, isArchived, () -> pieces.listAll(series, listing, attempt.control()));
             if (hasEnded.get()) {
                 return false;
             }

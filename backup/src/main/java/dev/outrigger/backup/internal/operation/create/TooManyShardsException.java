@@ -11,7 +11,8 @@ final class TooManyShardsException extends TableException {
 
     TooManyShardsException(TableName table, int shards) {
         super("The " + shards + " shards of table " + table
-                + " do not fit into the manifest of this backup, which may have " + (ManifestCodec.MAX_BYTES_OF_ENTRIES >> 20)
+                + " do not fit into the manifest of this backup, which may have "
+                + (ManifestCodec.MAX_BYTES_OF_ENTRIES >> 20)
                 + " MiB. Back up fewer tables at once, with table_names.");
     }
 }

@@ -70,7 +70,8 @@ public final class BufferedPlans {
     Optional<RestorePlan> readUnlessSuspended(Staging key, NodeAddress member) throws IOException {
         Read read = read(key, true);
         return read.plan()
-                .filter(plan -> !plan.isSuspended(key.table(), member, read.all().orElseThrow()));
+                .filter(plan ->
+                        !plan.isSuspended(key.table(), member, read.all().orElseThrow()));
     }
 
     private Read read(Staging key, boolean needsAll) throws IOException {
@@ -156,7 +157,8 @@ public final class BufferedPlans {
         Optional<RestorePlan> stored;
         try {
             stored = plans.update(restore, plan -> {
-                // Taken after each read, so that no change is repeated over a later one that another thread has written.
+                // Taken after each read, so that no change is repeated over a later one that another thread has
+                // written.
                 changes.clear();
                 changes.putAll(changesOf(restore));
                 return step.apply(plan.withTables(table -> apply(changes, table)));

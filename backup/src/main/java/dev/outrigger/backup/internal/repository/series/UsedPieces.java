@@ -126,11 +126,12 @@ final class UsedPieces {
             if (marked.contains(use.series())) {
                 ManifestBatchReader manifests = repository.listedManifests();
                 List<ManifestBatchReader.Entry> unknown = new ArrayList<>();
-                use.tokens().forEach((id, token) -> manifests
-                        .knownFootprint(entries.apply(id))
-                        .filter(known -> known.facts().token().equals(token))
-                        .flatMap(BackupFootprint::pieces)
-                        .ifPresentOrElse(marks::addEncoded, () -> unknown.add(entries.apply(id))));
+                use.tokens()
+                        .forEach((id, token) -> manifests
+                                .knownFootprint(entries.apply(id))
+                                .filter(known -> known.facts().token().equals(token))
+                                .flatMap(BackupFootprint::pieces)
+                                .ifPresentOrElse(marks::addEncoded, () -> unknown.add(entries.apply(id))));
                 manifests.forEachBatch(unknown, control, batch -> mark(use, batch, marks));
             }
         }
@@ -175,14 +176,17 @@ final class UsedPieces {
         });
         read.forEach(each -> each.failure().ifPresent(reason -> keepWhole(use.series(), each.list(), reason)));
         ManifestBatchReader manifests = repository.listedManifests();
-        read.stream().collect(Collectors.groupingBy(each -> each.list().backup())).forEach((id, all) -> {
-            if (all.stream().allMatch(each -> each.pieces().isPresent())) {
-                long[] encoded = all.stream()
-                        .flatMapToLong(each -> Arrays.stream(each.pieces().orElseThrow()))
-                        .toArray();
-                manifests.keepPieces(entries.apply(id), use.tokens().getOrDefault(id, ""), encoded);
-            }
-        });
+        read.stream()
+                .collect(Collectors.groupingBy(each -> each.list().backup()))
+                .forEach((id, all) -> {
+                    if (all.stream().allMatch(each -> each.pieces().isPresent())) {
+                        long[] encoded = all.stream()
+                                .flatMapToLong(
+                                        each -> Arrays.stream(each.pieces().orElseThrow()))
+                                .toArray();
+                        manifests.keepPieces(entries.apply(id), use.tokens().getOrDefault(id, ""), encoded);
+                    }
+                });
     }
 
     private void keepWhole(SeriesId series, ShardList unread, String reason) {
@@ -195,8 +199,7 @@ final class UsedPieces {
     }
 
     /** Passes on the pieces of a list, and returns why it is unusable, if it is. Wrong marks only keep more pieces. Called by several threads. */
-    private Optional<String> read(PieceStore pieces, ManifestShard shard, Consumer<PieceName> mark)
-            throws IOException {
+    private Optional<String> read(PieceStore pieces, ManifestShard shard, Consumer<PieceName> mark) throws IOException {
         control.throwIfStopped();
         try (PieceListReader list = pieces.listUnchecked(shard)) {
             for (Optional<Piece> piece = list.next(); piece.isPresent(); piece = list.next()) {

@@ -69,7 +69,9 @@ final class S3BatchDelete {
             try (InputStream body =
                     context.requestBody().orElseThrow().contentStreamProvider().newStream()) {
                 return context.httpRequest().toBuilder()
-                        .putHeader("Content-MD5", PartBuffer.of(body.readAllBytes()).md5())
+                        .putHeader(
+                                "Content-MD5",
+                                PartBuffer.of(body.readAllBytes()).md5())
                         .build();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -24,8 +24,8 @@ class LargeHistoryTest {
 
         public static void main(String[] arguments) {
             String text = "x".repeat(TaskResult.MAX_BYTES - 100);
-            ManualTaskQueue manual = ManualTaskQueue.of(builder ->
-                    builder.type("large", TaskOptions.defaults(), context -> TaskResult.of(json -> json.field("text", text))));
+            ManualTaskQueue manual = ManualTaskQueue.of(builder -> builder.type(
+                    "large", TaskOptions.defaults(), context -> TaskResult.of(json -> json.field("text", text))));
             for (int i = 0; i < 300; i++) {
                 Job job = manual.enqueue("large", "x".repeat(TaskRequest.MAX_PAYLOAD_BYTES));
                 manual.tick();

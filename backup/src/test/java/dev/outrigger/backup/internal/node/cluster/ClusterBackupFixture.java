@@ -106,7 +106,12 @@ final class ClusterBackupFixture {
                 InstantSource.system(),
                 ManualTicker.slowTables(),
                 Seeds.newRandom(),
-                new PieceSettings((location, rule) -> 5, PieceSettings.MAX_PIECE_BYTES, Path.of("unused"), BasePieceMemoryLimit::new, embeddedBytes),
+                new PieceSettings(
+                        (location, rule) -> 5,
+                        PieceSettings.MAX_PIECE_BYTES,
+                        Path.of("unused"),
+                        BasePieceMemoryLimit::new,
+                        embeddedBytes),
                 AdminApi::withoutPrefix,
                 new KnownFiles(),
                 BackupOwnership.OF_ALL);
@@ -268,7 +273,8 @@ final class ClusterBackupFixture {
                         .as(when)
                         .extracting(ManifestShard::id)
                         .containsExactlyElementsOf(new TreeSet<>(SHARDS.get(table.name())));
-                table.shards().forEach(shard -> names.add("shard-" + shard.id() + "-" + table.name() + "-b1" + extension));
+                table.shards()
+                        .forEach(shard -> names.add("shard-" + shard.id() + "-" + table.name() + "-b1" + extension));
             }
         }
         manifest.files()

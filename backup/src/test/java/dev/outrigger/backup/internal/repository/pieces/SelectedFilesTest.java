@@ -156,7 +156,8 @@ class SelectedFilesTest {
         write();
         List<String> paths = List.copyOf(contents.keySet());
         String first = paths.getFirst();
-        String endOfBatch = entries.get(entries.indexOf(entry(CHECKSUMS, 0)) - 1).name();
+        String endOfBatch =
+                entries.get(entries.indexOf(entry(CHECKSUMS, 0)) - 1).name();
         String middle = paths.get(5_000);
         String last = paths.getLast();
         Entry[] toSecondBatch = {entry(HEADER, 0), entry(CHECKSUMS, 0), entry(LIST, 0)};
@@ -167,7 +168,12 @@ class SelectedFilesTest {
         assertFetched(toSecondBatch, entry(middle, 0), entry(CHECKSUMS, 1));
         assertExtracts(first, last);
         assertFetched(
-                toSecondBatch, entry(first, 0), entry(CHECKSUMS, 1), entry(LIST, 1), entry(last, 0), entry(CHECKSUMS, 2));
+                toSecondBatch,
+                entry(first, 0),
+                entry(CHECKSUMS, 1),
+                entry(LIST, 1),
+                entry(last, 0),
+                entry(CHECKSUMS, 2));
         assertThat(extract(middle + "-other")).isEmptyDirectory();
         assertFetched(toSecondBatch);
     }

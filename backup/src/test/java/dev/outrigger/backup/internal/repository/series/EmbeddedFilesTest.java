@@ -116,7 +116,9 @@ class EmbeddedFilesTest {
         location.backup("b2");
         delete("b1");
 
-        assertThat(manifest("b2").shards()).filteredOn(ManifestShard::hasAddedPieces).hasSize(1);
+        assertThat(manifest("b2").shards())
+                .filteredOn(ManifestShard::hasAddedPieces)
+                .hasSize(1);
         assertThat(location.verify("b2").isFine()).isTrue();
     }
 
@@ -137,7 +139,9 @@ class EmbeddedFilesTest {
 
         assertThat(location.attempt(store, "node-1", "b2").run().status()).isEqualTo("partial");
 
-        assertThat(manifest("b2").shards()).filteredOn(ManifestShard::hasAddedPieces).hasSize(1);
+        assertThat(manifest("b2").shards())
+                .filteredOn(ManifestShard::hasAddedPieces)
+                .hasSize(1);
     }
 
     @Test
