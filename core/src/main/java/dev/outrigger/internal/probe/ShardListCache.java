@@ -9,7 +9,9 @@ import dev.outrigger.ops.EventLoopScheduler;
 import dev.outrigger.shard.ShardProvider;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -73,6 +75,9 @@ final class ShardListCache {
     private final LongSupplier nanoTime;
     private final List<Waiter> waiters = new ArrayList<>();
 
+    /** The list of the last call for each recent page, the oldest first. It answers only while the host must not be called. */
+    private final Map<ShardPageQuery, ShardListJson> recentPages = new LinkedHashMap<>();
+
     /** The newest list, which bodies read on other threads. */
     private volatile @Nullable ShardListJson latest;
 
@@ -100,6 +105,7 @@ final class ShardListCache {
     private long runCount;
     private long requestCount;
     private long endedAt;
+    private long pagesEndedAt;
 
     /** @param lane runs the calls of the provider */
     ShardListCache(
@@ -134,13 +140,17 @@ final class ShardListCache {
     }
 
     /**
-     * Adds the list of shards to a response, now or within half a second. A request for a page of the list waits for up to a second.
+     * Adds the list of shards to a response, now or within half a second. A request for a page of the list waits for up to a second for its own call.
      *
      * @param hung whether a call of the provider hangs, so that no further thread should be blocked by it
      * @param shardCount how many shards the last poll has found
      */
     Response respond(ShardListResponse pending, boolean hung, int shardCount) {
         boolean paused = hostCalls.isPaused();
+        ShardListJson recent = paused ? recentPages.get(pending.page()) : null;
+        if (recent != null) {
+            return pending.withShards(this, recent);
+        }
         if (paused && latest == null) {
             return pending.withoutShards(PAUSED);
         }
@@ -158,14 +168,21 @@ final class ShardListCache {
             return pending.withoutShards(TIMED_OUT);
         }
         long request = requestCount++;
-        loop.schedule(
-                () -> fail(waiting -> waiting.request() == request, TIMED_OUT),
-                pending.page().equals(ShardPageQuery.ALL) ? PROBE_TIMEOUT : PAGE_TIMEOUT);
+        loop.schedule(() -> fail(waiting -> waiting.request() == request, TIMED_OUT), timeout(pending, needsAll));
         long firstRun = writingAll && !invalid ? runCount : runCount + 1;
         Waiter waiter = new Waiter(request, pending, new CompletableFuture<>(), firstRun, needsAll);
         waiters.add(waiter);
         startForWaiters();
         return Response.async(waiter.response(), () -> waiters.remove(waiter));
+    }
+
+    private Duration timeout(ShardListResponse pending, boolean needsAll) {
+        if (pending.page().equals(ShardPageQuery.ALL)) {
+            return PROBE_TIMEOUT;
+        }
+        // A call for other pages does not serve this one, which then waits for two calls.
+        boolean isQueued = !needsAll && (running || resting);
+        return isQueued ? PAGE_TIMEOUT.multipliedBy(2).plus(PAGE_INTERVAL) : PAGE_TIMEOUT;
     }
 
     /** Releases the memory of a list that no request has needed for a while. Called at each tick of the event loop. */
@@ -174,6 +191,11 @@ final class ShardListCache {
         if (isUnused && !hostCalls.isPaused()) {
             latest = null;
             spare = null;
+        }
+        if (!recentPages.isEmpty()
+                && nanoTime.getAsLong() - pagesEndedAt > BUFFER_RETENTION_NANOS
+                && !hostCalls.isPaused()) {
+            recentPages.clear();
         }
     }
 
@@ -282,6 +304,7 @@ final class ShardListCache {
         if (all) {
             keep(list, reason);
         } else {
+            keepPages(list, reason.isEmpty() ? pages : List.of());
             rest();
         }
         // A page can succeed where the whole list has failed.
@@ -302,6 +325,20 @@ final class ShardListCache {
         if (reason.isEmpty() && list != latest) {
             spare = latest;
             latest = list;
+        }
+        if (reason.isEmpty()) {
+            recentPages.clear();
+        }
+    }
+
+    private void keepPages(ShardListJson list, List<ShardPageQuery> pages) {
+        pagesEndedAt = nanoTime.getAsLong();
+        for (ShardPageQuery page : pages) {
+            recentPages.remove(page);
+            recentPages.put(page, list);
+            if (recentPages.size() > MAX_PAGES_PER_CALL) {
+                recentPages.remove(recentPages.keySet().iterator().next());
+            }
         }
     }
 

@@ -36,7 +36,7 @@ record ShardListResponse(
         bytes.writeBytes(partialHealth.head());
         while (!cursor.ended) {
             ByteBuffer piece = cursor.next(shards);
-            bytes.write(piece.array(), 0, piece.remaining());
+            bytes.write(piece.array(), piece.arrayOffset(), piece.remaining());
         }
         bytes.writeBytes(partialHealth.tail());
         return template.withBody(bytes.toByteArray());

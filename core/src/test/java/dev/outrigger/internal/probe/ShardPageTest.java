@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import dev.outrigger.http.Response;
 import dev.outrigger.internal.health.HealthMonitor;
+import dev.outrigger.internal.health.HostCalls;
+import dev.outrigger.internal.health.JobPauses;
 import dev.outrigger.ops.FakeRequest;
 import dev.outrigger.shard.Leadership;
 import dev.outrigger.shard.NamedShard;
@@ -15,6 +17,7 @@ import dev.outrigger.shard.ShardProvider;
 import dev.outrigger.shard.ShardVisitor;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -125,6 +128,38 @@ class ShardPageTest {
 
         assertThat(pages.stream().flatMap(page -> ids(ProbeClient.responseText(page)).stream()))
                 .containsExactlyElementsOf(IntStream.rangeClosed(1, 30).boxed().toList());
+    }
+
+    @Test
+    void aPageThatWaitsBehindASlowCallIsServed() {
+        start(MANY);
+        send("/health?limit=1");
+        Response second = send("/health?limit=2");
+
+        client.advance(Duration.ofMillis(600));
+        client.lane.runAll();
+        client.advance(ShardListCache.PAGE_INTERVAL);
+        client.advance(Duration.ofMillis(600));
+        client.lane.runAll();
+
+        assertThat(ids(ProbeClient.responseText(second))).containsExactly(0, 1);
+    }
+
+    @Test
+    void aRecentPageIsServedWhileTheEngineIsClosed() {
+        JobPauses pauses = new JobPauses();
+        shards.count = MANY;
+        client = new ProbeClient(HealthMonitor.builder().pauses(pauses).shards(shards));
+        client.monitor.runDueChecks();
+        get("/health?limit=2");
+        shards.visits = 0;
+
+        HostCalls.Pause pause = pauses.pauseCalls(new JobPauses.Job("backup job", "b1"), HostCalls.Scope.ENGINE);
+        String page = get("/health?limit=2");
+        pause.end();
+
+        assertThat(ids(page)).containsExactly(0, 1);
+        assertThat(shards.visits).isZero();
     }
 
     @Test
