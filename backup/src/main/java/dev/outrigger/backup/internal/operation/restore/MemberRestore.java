@@ -356,6 +356,8 @@ public final class MemberRestore {
                     commitOrRepeat(current, checked);
                 }
             });
+            // Only a failure is buffered now. The host may have spoiled the staged files, so no later process may use them.
+            plans.flush(key.table());
         }
         recordLive(key);
     }
@@ -477,8 +479,8 @@ public final class MemberRestore {
         Staging key = new Staging(plan.restore(), table.target());
         boolean hasOldTable = findInPlace(key).filter(isInPlace -> !isInPlace).isPresent();
         if (hasOldTable != table.progress(self).gaveUp()) {
-            plans.flush(key.table()); // Or the changes would pile up while the store refuses them.
-            plans.record(key, live -> live.withGaveUp(self, hasOldTable));
+            // Never buffered: after a failed write, the answer of the host may have changed.
+            plans.update(key.restore(), current -> current.with(key.table(), live -> live.withGaveUp(self, hasOldTable)));
         }
         return hasOldTable;
     }

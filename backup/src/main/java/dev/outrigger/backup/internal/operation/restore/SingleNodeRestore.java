@@ -144,10 +144,14 @@ public final class SingleNodeRestore {
                 }
             } catch (IOException e) {
                 if (i > 0) { // The failure may last, and must not cost the tables before this one.
+                    control.throwIfStopped(); // A cancel ends the wait for the store with the store's failure.
                     settle(group.subList(0, i), control);
                 }
                 throw e;
             }
+        }
+        if (group.size() > 1 && group.getFirst().state() == TableState.STAGING) {
+            control.throwIfStopped(); // The first table has waited for the others.
         }
         settle(group, control);
     }
