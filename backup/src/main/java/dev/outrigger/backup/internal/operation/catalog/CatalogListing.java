@@ -38,7 +38,7 @@ final class CatalogListing {
     static final int MIN_DATA_FILES = 100;
 
     /** Listings by prefix hold their names in memory. */
-    private static final int MAX_OTHER_FILES = 30_000;
+    static final int MAX_OTHER_FILES = 30_000;
 
     private static final List<String> GENERATED = List.of(BackupId.SCHEDULED_PREFIX, BackupId.MANUAL_PREFIX);
 

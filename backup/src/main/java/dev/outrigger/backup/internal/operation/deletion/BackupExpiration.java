@@ -36,6 +36,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Deletes the backups of a writer that a retention rule does not keep, or that an operator selects. Deletes nothing if anything about them
@@ -47,9 +49,6 @@ public final class BackupExpiration {
 
     /** How many backups are deleted together. If the process dies meanwhile, each of them can keep an undecided marker. */
     static final int MAX_AT_ONCE = 100;
-
-    /** How many of the backups that stay a rule reads afresh before it deletes. Damage can leave the version of a manifest unchanged. */
-    static final int NEWEST_READ_AFRESH = 10;
 
     private final BackupContext context;
     private final BackupRepository repository;
@@ -107,10 +106,9 @@ public final class BackupExpiration {
         try {
             rule = reader.read();
             backups = writerBackups.readFor(rule);
-            List<BackupId> expired = expired(rule, backups);
-            deletes = !expired.isEmpty();
+            deletes = !expired(rule, backups).isEmpty();
             if (deletes) {
-                backups = writerBackups.readAfresh(withSuccessors(Set.copyOf(expired), backups));
+                backups = writerBackups.readAfresh(ofRule(rule.orElseThrow(), backups));
             }
             // Read the rule again, so that a paused process does not apply outdated settings to newer backups. If it
             // has gained a calendar or an age, the dates were not read, so it keeps all backups.
@@ -143,20 +141,12 @@ public final class BackupExpiration {
         return deleted;
     }
 
-    /** Returns the expired backups and those that take their place: the next newer one of each, and the newest that stay. */
-    private static Set<BackupId> withSuccessors(Set<BackupId> expired, List<WriterBackup> backups) {
-        List<BackupId> staying = new ArrayList<>();
-        Set<BackupId> all = new HashSet<>(expired);
-        for (WriterBackup backup :
-                backups.stream().sorted(WriterBackup.NEWEST_FIRST).toList()) {
-            if (expired.contains(backup.id()) && !staying.isEmpty()) {
-                all.add(staying.getLast());
-            } else if (!expired.contains(backup.id()) && !backup.isForeign()) {
-                staying.add(backup.id());
-            }
-        }
-        staying.stream().limit(NEWEST_READ_AFRESH).forEach(all::add);
-        return all;
+    /** Returns the backups of a rule. Those that stay justify a deletion, and damage can leave the version of a manifest unchanged. */
+    private static Set<BackupId> ofRule(RetentionRule rule, List<WriterBackup> backups) {
+        return backups.stream()
+                .filter(backup -> backup.isOf(rule))
+                .map(WriterBackup::id)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the writer's newest incremental backup, after a rule was applied. Attempts at it may have left pieces. */
@@ -191,8 +181,14 @@ public final class BackupExpiration {
     public List<BackupId> run(BackupSelection selection) throws IOException, RejectedRequestException {
         WriterBackups writerBackups = WriterBackups.cached(context, repository, selection.writer());
         List<WriterBackup> newestFirst;
+        Set<BackupId> matching = new HashSet<>();
         try {
-            newestFirst = writerBackups.read().stream()
+            List<WriterBackup> cached = writerBackups.read();
+            List<Boolean> matches = repository.requests().map(cached, backup -> isSelected(backup, selection));
+            IntStream.range(0, cached.size())
+                    .filter(matches::get)
+                    .forEach(i -> matching.add(cached.get(i).id()));
+            newestFirst = writerBackups.readAfresh(matching).stream()
                     .sorted(WriterBackup.NEWEST_FIRST)
                     .toList();
         } catch (BadManifestException e) {
@@ -206,10 +202,8 @@ public final class BackupExpiration {
         }
         Map<BackupId, KeepReason> lastCopies = selection.last() ? Map.of() : Retention.lastCopies(newestFirst);
         List<BackupId> selected = new ArrayList<>();
-        List<Boolean> matches = repository.requests().map(newestFirst, backup -> isSelected(backup, selection));
-        for (int i = 0; i < newestFirst.size(); i++) {
-            WriterBackup backup = newestFirst.get(i);
-            if (matches.get(i)) {
+        for (WriterBackup backup : newestFirst) {
+            if (matching.contains(backup.id())) {
                 Optional<String> lastCopy =
                         Optional.ofNullable(lastCopies.get(backup.id())).map(RetentionText::clause);
                 lastCopy.ifPresent(reason -> control.log("backup " + backup.id() + " stays: " + reason));

@@ -41,7 +41,7 @@ public final class TableChangeRecords {
         if (byTable.isEmpty()) {
             return List.of();
         }
-        Optional<List<WriterBackup>> backups = readBackups(new WriterBackups(context, repository, writer));
+        Optional<List<WriterBackup>> backups = readBackups(WriterBackups.cached(context, repository, writer));
         return byTable.values().stream()
                 .map(records -> new TableChangeRecords(records, backups))
                 .toList();

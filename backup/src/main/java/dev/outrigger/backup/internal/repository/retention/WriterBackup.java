@@ -97,7 +97,7 @@ public record WriterBackup(
     }
 
     /** Tells whether the backup was made for a rule. */
-    boolean isOf(RetentionRule other) {
+    public boolean isOf(RetentionRule other) {
         return rule().filter(other.name()::equals).isPresent();
     }
 

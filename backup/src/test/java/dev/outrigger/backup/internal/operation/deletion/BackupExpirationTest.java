@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupExpirationTest {
 
@@ -155,10 +155,10 @@ class BackupExpirationTest {
         assertThat(location.listedIds()).isEqualTo(before);
     }
 
-    /** The rule deletes b1, whose successor is b2, and keeps b2 to b15. The last copy of one table is in b3. */
+    /** Without the damage, the rule would delete b1. */
     @ParameterizedTest
-    @CsvSource({"b1, false", "b2, false", "b3, false", "b5, true", "b6, false", "b15, false"})
-    void aRuleReadsAfreshWhatItDeletesItsSuccessorAndTheNewest(String damaged, boolean deletes) throws Exception {
+    @ValueSource(strings = {"b1", "b2", "b3", "b5", "b15"})
+    void aRuleReadsAfreshWhatItDeletesAndWhatItKeeps(String damaged) throws Exception {
         for (int number = 4; number <= 15; number++) {
             location.backup("b" + number, "empty");
         }
@@ -169,6 +169,6 @@ class BackupExpirationTest {
                 new RetentionRule(TestLocation.RULE, 14, 0, Optional.empty(), Optional.empty(), Optional.empty());
 
         assertThat(new BackupExpiration(location.context(), repository, control).run(Optional.of(rule)))
-                .isEqualTo(deletes ? List.of(new BackupId("b1")) : List.of());
+                .isEmpty();
     }
 }
