@@ -233,7 +233,8 @@ final class ShardListJson implements ShardVisitor, NamedShardListener {
         if (position < plainCount) {
             target.put(block, start, end - withheld - start);
         } else {
-            target.position(expand(block, start, end - withheld, target.array(), target.position()));
+            int offset = target.arrayOffset();
+            target.position(expand(block, start, end - withheld, target.array(), offset + target.position()) - offset);
         }
         if (withheld > 0) {
             target.put((byte) '}');
