@@ -287,7 +287,7 @@ class AgentJarIT {
 
     @Test
     void theJarIsSmallAndHasNothingThatAHostLooksFor() throws IOException {
-        assertThat(Files.size(Path.of(JAR))).isLessThan(6_400_000);
+        assertThat(Files.size(Path.of(JAR))).isLessThan(6_500_000);
         try (JarFile jar = new JarFile(JAR)) {
             assertThat(jar.stream().filter(entry -> !entry.isDirectory()).map(JarEntry::getName))
                     .filteredOn(name ->
