@@ -79,10 +79,10 @@ class FreedPiecesTest {
     }
 
     @Test
-    void aRequestedCleanupReadsTheListsAgain() {
+    void aRequestedCleanupReadsNoListThatAnEarlierSweepHasRead() {
         node.await(jobIdOf(node.post("/gc", "{\"location\":\"" + TEST_LOCATION + "\"}")), "completed");
 
-        assertThat(listsRead).hasValue(1);
+        assertThat(listsRead).hasValue(0);
     }
 
     @Test

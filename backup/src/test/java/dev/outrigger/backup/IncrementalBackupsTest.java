@@ -150,7 +150,7 @@ class IncrementalBackupsTest {
 
     @Test
     void theDryRunOfADeletionTellsWhatIsFreed() throws Exception {
-        start(builder -> builder);
+        start(BackupsBuilder::withoutEmbedding);
         backUp("b1");
         backUp("b2");
         node.tables.put("users", Map.of("0/other", text(2, 1_200_000)));
