@@ -40,6 +40,7 @@ final class ShardBackupRoutes {
             .optional("recipients", JsonSchema.listOf(JsonSchema.string()), "The public keys to encrypt the files to.")
             .optional("snapshot", JsonSchema.string(), "The name of the attempt at the table, for the host.")
             .optional("one_cut", JsonSchema.bool(), "True if all shards of the table must be from that attempt.")
+            .optional("embedded_bytes", JsonSchema.integer(), "The room in the manifest for the shards' piece lists.")
             .optional("rehearsal", JsonSchema.bool(), "True to run a test restore of the shards instead.")
             .optional(
                     EncryptionQuery.FIELD,

@@ -89,12 +89,12 @@ final class LibraryValues {
 
     /** Finds the number in the declaration of a constant, because the agent is not on the class path. */
     private static long literal(Path source, String beforeNumber) throws IOException, NoSuchFieldException {
-        Matcher literal = Pattern.compile("(?<!private )static final [^=]* " + beforeNumber + "(\\d+)[;\"]")
+        Matcher literal = Pattern.compile("(?<!private )static final [^=]* " + beforeNumber + "([\\d_]+)[;\"]")
                 .matcher(Files.readString(source));
         if (!literal.find()) {
             throw new NoSuchFieldException(source.getFileName() + NOT_PRIVATE);
         }
-        return Long.parseLong(literal.group(1));
+        return Long.parseLong(literal.group(1).replace("_", ""));
     }
 
     private static Object builder(String name) throws ClassNotFoundException {
