@@ -34,7 +34,9 @@ final class ClusterSampleWriter {
     private void start(String sample) throws IOException {
         directory = Releases.next("cluster").resolve(sample);
         TestFiles.remove(directory);
-        cluster = new TestCluster(directory, ClusterSample::settings);
+        // A member can be stopped at its piece list only if that is a file.
+        cluster = new TestCluster(
+                directory, builder -> ClusterSample.settings(builder).withoutEmbedding());
     }
 
     @AfterEach

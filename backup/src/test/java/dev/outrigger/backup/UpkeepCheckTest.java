@@ -4,6 +4,7 @@ import static dev.outrigger.backup.TestNode.TEST_LOCATION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.backup.internal.repository.BackupCache;
 import dev.outrigger.backup.internal.store.Diagnosis;
 import dev.outrigger.backup.internal.store.MemoryStore;
 import dev.outrigger.backup.internal.store.MemoryStore.Operation;
@@ -183,6 +184,7 @@ class UpkeepCheckTest {
                 }
             }
         });
+        operator.advance(BackupCache.MAX_AGE);
         assertThat(check()).isEmpty();
 
         node.store()

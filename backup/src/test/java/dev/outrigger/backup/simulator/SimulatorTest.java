@@ -131,7 +131,7 @@ class SimulatorTest {
                 " 29 | continues with other recipients",
                 " 89 | The members encrypt to different keys",
                 "  3 | cannot be read: bad sector",
-                "227 | although member n2 has some",
+                "305 | although member n2 has some",
                 "  3 | although the newest backup of this node or cluster",
                 "137 | although this node may replace the one that made",
                 " 42 | This node cannot restore or test the backup",

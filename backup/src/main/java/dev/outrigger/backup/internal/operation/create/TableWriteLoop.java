@@ -197,13 +197,14 @@ final class TableWriteLoop {
                 }
             }
         }
-        snapshots.forgetOwnPieces();
         // Unchanged tables rely on the piece that another one has written. If that one is gone, they cost no upload.
-        boolean lacksOwnPiece = attempt.series().isPresent()
-                && kept.values().stream()
-                        .flatMap(table -> table.shards().stream())
-                        .noneMatch(ManifestShard::hasAddedPieces);
-        return lacksOwnPiece ? Map.of() : kept;
+        boolean hasLostOwnPiece = (snapshots.hasOwnPiece() || hasOwnPiece(recorded)) && !hasOwnPiece(kept);
+        snapshots.forgetOwnPieces();
+        return hasLostOwnPiece ? Map.of() : kept;
+    }
+
+    private static boolean hasOwnPiece(Map<TableName, ManifestTable> tables) {
+        return tables.values().stream().flatMap(table -> table.shards().stream()).anyMatch(ManifestShard::hasAddedPieces);
     }
 
     private void handle(RunningTables.Running ended) throws IOException, BackupConflictException {
