@@ -204,7 +204,9 @@ final class TableWriteLoop {
     }
 
     private static boolean hasOwnPiece(Map<TableName, ManifestTable> tables) {
-        return tables.values().stream().flatMap(table -> table.shards().stream()).anyMatch(ManifestShard::hasAddedPieces);
+        return tables.values().stream()
+                .flatMap(table -> table.shards().stream())
+                .anyMatch(ManifestShard::hasAddedPieces);
     }
 
     private void handle(RunningTables.Running ended) throws IOException, BackupConflictException {

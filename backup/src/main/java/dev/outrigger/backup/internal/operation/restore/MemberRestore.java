@@ -356,7 +356,8 @@ public final class MemberRestore {
                     commitOrRepeat(current, checked);
                 }
             });
-            // Only a failure is buffered now. The host may have spoiled the staged files, so no later process may use them.
+            // Only a failure is buffered now. The host may have spoiled the staged files, so no later process may use
+            // them.
             plans.flush(key.table());
         }
         recordLive(key);
@@ -480,7 +481,8 @@ public final class MemberRestore {
         boolean hasOldTable = findInPlace(key).filter(isInPlace -> !isInPlace).isPresent();
         if (hasOldTable != table.progress(self).gaveUp()) {
             // Never buffered: after a failed write, the answer of the host may have changed.
-            plans.update(key.restore(), current -> current.with(key.table(), live -> live.withGaveUp(self, hasOldTable)));
+            plans.update(
+                    key.restore(), current -> current.with(key.table(), live -> live.withGaveUp(self, hasOldTable)));
         }
         return hasOldTable;
     }
