@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.operation.create.BackupOutcome;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.retention.KeepRecord;
 import dev.outrigger.backup.internal.repository.retention.RetentionText;
+import dev.outrigger.backup.internal.repository.retention.ShrunkTables;
 import dev.outrigger.backup.internal.repository.retention.ShrunkTables.Fall;
 import dev.outrigger.backup.internal.repository.retention.UnreadableKeepRecordException;
 import dev.outrigger.backup.internal.repository.retention.WriterBackup;
@@ -50,6 +51,11 @@ record ShrunkTableWarning(JobServices services, Location location) {
     private List<Fall> falls(BackupRepository repository, BackupPolicy policy, BackupId id) throws IOException {
         BackupContext context = services.backup();
         try {
+            // The job waits for this, and almost no backup needs the rest.
+            if (!ShrunkTables.hasFraction(
+                    id, WriterBackups.cached(context, repository).readSizes())) {
+                return List.of();
+            }
             List<WriterBackup> backups =
                     WriterBackups.cached(context, repository).read();
             return KeepRecord.read(repository, context.writer(), policy).shrunkTables().falls(backups).stream()

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.context.ReadableUnits;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.repository.BackupSummary;
 import dev.outrigger.backup.internal.repository.TableSizes;
 import dev.outrigger.backup.internal.repository.retention.KeepReason.Shrunk;
 import dev.outrigger.backup.spi.TableName;
@@ -38,7 +39,7 @@ public record ShrunkTables(Set<TableName> exempt, Map<TableName, Long> acceptedS
     private record Copy(WriterBackup backup, long bytes) {
 
         boolean isFractionOf(Copy earlier) {
-            return earlier.bytes >= MIN_BYTES && bytes <= (earlier.bytes - 1) / FACTOR;
+            return isFraction(bytes, earlier.bytes);
         }
 
         /** Tells whether the copy can take the place of earlier ones. An interim backup may be empty, and a dismissed one may be of another node. */
@@ -76,6 +77,25 @@ public record ShrunkTables(Set<TableName> exempt, Map<TableName, Long> acceptedS
         private Fall withSmall(BackupId later) {
             return new Fall(table, largest, largestBytes, earlier, later);
         }
+    }
+
+    /** Tells whether a backup has a table at a fraction of any other copy. If not, it is the small one of no fall. */
+    public static boolean hasFraction(BackupId id, List<BackupSummary> backups) {
+        Map<TableName, Long> largest = new HashMap<>();
+        Map<TableName, Long> own = new HashMap<>();
+        for (BackupSummary backup : backups) {
+            Map<TableName, Long> sizes = backup.contents().id().equals(id) ? own : largest;
+            List<TableName> tables = backup.contents().tables();
+            for (int i = 0; i < tables.size(); i++) {
+                sizes.merge(tables.get(i), backup.sizes().bytes(i), Math::max);
+            }
+        }
+        return own.entrySet().stream()
+                .anyMatch(table -> isFraction(table.getValue(), largest.getOrDefault(table.getKey(), 0L)));
+    }
+
+    private static boolean isFraction(long bytes, long earlierBytes) {
+        return earlierBytes >= MIN_BYTES && bytes <= (earlierBytes - 1) / FACTOR;
     }
 
     /** Returns the falls by table, the earliest first. Foreign backups do not count. */

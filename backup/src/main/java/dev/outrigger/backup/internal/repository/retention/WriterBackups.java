@@ -128,16 +128,27 @@ public final class WriterBackups {
         Set<BackupId> ids = entries.stream().map(WriterIndexEntry::id).collect(Collectors.toSet());
         // The losses are read after the index, since a hold concerns the backups that follow it.
         repository.requests().all(this::readLosses, () -> results = verifications.of(ids));
-        Function<BackupId, ManifestBatchReader.Entry> versions = manifests.listById(ids);
-        listed = entries.stream()
-                .map(entry -> new Listed(entry, versions.apply(entry.id())))
-                .toList();
+        list(entries);
         boolean needsTimes = rule.map(RetentionRule::widest)
                 .filter(widest ->
                         widest.calendar().isPresent() || widest.minAge().isPresent())
                 .isPresent();
         detail = needsTimes ? Detail.STORED_AT : Detail.TABLES;
         return readManifests(usesCache);
+    }
+
+    /** Reads only the index and the manifests, which takes three round trips in place of nine. No deletion may decide from this. */
+    public List<BackupSummary> readSizes() throws IOException, BadManifestException {
+        list(index.entries(writer));
+        return List.copyOf(readSummaries(usesCache).values());
+    }
+
+    private void list(List<WriterIndexEntry> entries) throws IOException {
+        Function<BackupId, ManifestBatchReader.Entry> versions =
+                manifests.listById(entries.stream().map(WriterIndexEntry::id).collect(Collectors.toSet()));
+        listed = entries.stream()
+                .map(entry -> new Listed(entry, versions.apply(entry.id())))
+                .toList();
     }
 
     /**
