@@ -180,6 +180,7 @@ final class TaskIndex {
         }
     }
 
+    /** The newest job stays whatever its size, since a client may wait for its result. */
     private int countToKeep(List<Job> newestFirst) {
         int count = 0;
         long chars = 0;
@@ -187,7 +188,7 @@ final class TaskIndex {
             chars += task.payload().length()
                     + task.saved().orElse("").length()
                     + task.result().json().orElse("").length();
-            if (count == historyLimit || chars > MAX_HISTORY_CHARS) {
+            if (count == historyLimit || (count > 0 && chars > MAX_HISTORY_CHARS)) {
                 break;
             }
             count++;
