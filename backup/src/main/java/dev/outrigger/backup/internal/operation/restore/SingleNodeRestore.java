@@ -150,8 +150,8 @@ public final class SingleNodeRestore {
                 throw e;
             }
         }
-        if (group.size() > 1 && group.getFirst().state() == TableState.STAGING) {
-            control.throwIfStopped(); // The first table has waited for the others.
+        if (group.size() > 1 && group.stream().anyMatch(table -> table.state() == TableState.STAGING)) {
+            control.throwIfStopped(); // A staged table has waited for the others.
         }
         settle(group, control);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.RecordingControl;
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.internal.context.RejectedRequestException;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.retention.RetentionRule;
@@ -170,5 +171,20 @@ class BackupExpirationTest {
 
         assertThat(new BackupExpiration(location.context(), repository, control).run(Optional.of(rule)))
                 .isEmpty();
+    }
+
+    @Test
+    void aSelectionDeletesNothingIfACachedManifestHasBecomeUnreadable() throws Exception {
+        BackupRepository repository = location.repository(location.store);
+        WriterBackups.cached(location.context(), repository).read();
+        location.store.changeUnnoticed(new ObjectName(TestLocation.manifestName("b2")), new byte[1]);
+        List<StoredObject> before = location.allObjects();
+        BackupSelection all =
+                new BackupSelection(location.context().writer(), Optional.empty(), Optional.empty(), true);
+
+        assertThatThrownBy(() -> new BackupExpiration(location.context(), repository, control).run(all))
+                .isInstanceOf(RejectedRequestException.class)
+                .hasMessageStartingWith("Nothing is deleted, since the backups of writer node-1 cannot all be read");
+        assertThat(location.allObjects()).isEqualTo(before);
     }
 }

@@ -1,5 +1,6 @@
 package dev.outrigger.backup.internal.operation.restore;
 
+import static dev.outrigger.backup.TestRepository.repository;
 import static dev.outrigger.backup.internal.operation.restore.RestoreFixture.ORDERS;
 import static dev.outrigger.backup.internal.operation.restore.RestoreFixture.USERS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,17 +8,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.MemoryPlanStore;
+import dev.outrigger.backup.TestTables;
+import dev.outrigger.backup.internal.context.RestoreContext;
+import dev.outrigger.backup.internal.store.MemoryStore;
 import dev.outrigger.backup.spi.RestoreId;
 import dev.outrigger.backup.spi.RestoreTarget.Staging;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What a member may see of the plans, and what it may keep to itself. */
 class BufferedPlansTest {
@@ -101,5 +107,46 @@ class BufferedPlansTest {
         assertThat(buffer.read(key)).isPresent();
         clock.advance(BufferedPlans.INTERVAL);
         assertThat(buffer.read(key)).isEmpty();
+    }
+
+    @Test
+    void aMemberThatGivesUpStoresThatAtOnce(@TempDir Path directory) throws IOException {
+        RestorePlan plan = withLiveUsers();
+
+        assertThat(member(directory).giveUp(plan, plan.table(USERS).orElseThrow()))
+                .isTrue();
+
+        assertThat(hasGivenUp()).isTrue();
+    }
+
+    @Test
+    void aMemberThatCannotStoreThatItGivesUpDoesNotStoreItLater(@TempDir Path directory) throws IOException {
+        RestorePlan plan = withLiveUsers();
+        MemberRestore member = member(directory);
+        clock.advance(BufferedPlans.INTERVAL);
+        store.setListener(FaultInjector.failAt(2));
+        assertThatThrownBy(() -> member.giveUp(plan, plan.table(USERS).orElseThrow()))
+                .isInstanceOf(IOException.class);
+
+        buffer.flush();
+
+        assertThat(hasGivenUp()).isFalse();
+    }
+
+    private RestorePlan withLiveUsers() throws IOException {
+        return plans.update(LATER, plan -> plan.with(USERS, table -> table.withState(TableState.LIVE)))
+                .orElseThrow();
+    }
+
+    /** Returns a member whose host has put no table in place. */
+    private MemberRestore member(Path directory) {
+        RestoreContext context = RestoreFixture.context(new TestTables(directory), store, 1);
+        return new MemberRestore(
+                context, SELF, "", buffer, location -> repository(new MemoryStore()), PlannedTable::shards);
+    }
+
+    private boolean hasGivenUp() throws IOException {
+        PlannedTable users = plans.read(LATER).orElseThrow().table(USERS).orElseThrow();
+        return users.progress(SELF).gaveUp();
     }
 }

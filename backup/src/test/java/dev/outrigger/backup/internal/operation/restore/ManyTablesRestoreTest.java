@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.StepListener;
 import dev.outrigger.backup.internal.context.JobControl;
+import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.RestoreContext;
 import dev.outrigger.backup.internal.store.MemoryStore;
 import dev.outrigger.backup.internal.store.StoreException;
@@ -20,6 +21,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -141,6 +144,81 @@ class ManyTablesRestoreTest {
                 .filteredOn(TableRestoreOutcome::isLive)
                 .extracting(TableRestoreOutcome::name)
                 .isEqualTo(names.subList(0, 5));
+    }
+
+    @Test
+    void aCancelThatEndsTheWaitForTheStorePutsNoTableOfTheGroupInPlace() throws Exception {
+        plan(TABLES);
+        TableName lastOfGroup = List.copyOf(backup.keySet()).get(2);
+        AtomicBoolean isCanceled = new AtomicBoolean();
+        store.setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(MemoryStore.Operation operation, String name) throws IOException {
+                if (name.contains("-" + lastOfGroup + "-")) {
+                    isCanceled.set(true);
+                    throw StoreException.of(new IOException("no answer"));
+                }
+            }
+        });
+
+        assertCancelChangesNoTable(isCanceled);
+    }
+
+    @Test
+    void aCancelWhileTheHostRefusesTheLastTableOfAGroupPutsNoOtherInPlace() throws Exception {
+        plan(TABLES);
+        TableName lastOfGroup = List.copyOf(backup.keySet()).get(2);
+        AtomicBoolean isCanceled = new AtomicBoolean();
+        fixture.tables.setValidator(staged -> {
+            if (staged.table().equals(lastOfGroup)) {
+                isCanceled.set(true);
+                throw new IllegalArgumentException("refused");
+            }
+        });
+
+        assertCancelChangesNoTable(isCanceled);
+    }
+
+    private void assertCancelChangesNoTable(AtomicBoolean isCanceled) throws IOException {
+        JobControl control = new JobControl() {
+            @Override
+            public void throwIfStopped() {
+                if (isCanceled.get()) {
+                    throw new JobStoppedException(JobStoppedException.Reason.CANCELED);
+                }
+            }
+        };
+
+        assertThatThrownBy(() -> run(StepListener.NONE, control)).isInstanceOf(JobStoppedException.class);
+
+        assertThat(fixture.tables.contents()).isEqualTo(fixture.before);
+        fixture.assertSettled("canceled");
+    }
+
+    @Test
+    void aTableWhoseCommitHasFailedIsNotPutInPlaceAfterACrashInItsGroup() throws Exception {
+        plan(TABLES);
+        TableName first = List.copyOf(backup.keySet()).getFirst();
+        AtomicInteger commits = new AtomicInteger();
+        StepListener faults = new StepListener() {
+            @Override
+            public void before(String step) throws IOException {
+                if (step.equals("commit")) {
+                    if (commits.incrementAndGet() <= 2) { // The first table gets two tries.
+                        throw new IOException("no");
+                    }
+                    FaultInjector.crashAfter(0).before(step);
+                }
+            }
+        };
+        assertThatThrownBy(() -> run(faults, JobControl.NONE)).isInstanceOf(FaultInjector.SimulatedCrash.class);
+
+        assertThat(run(StepListener.NONE, JobControl.NONE))
+                .filteredOn(table -> !table.isLive())
+                .extracting(TableRestoreOutcome::name)
+                .containsExactly(first);
+        assertThat(fixture.contents(first)).isEqualTo(fixture.before.get(first));
+        fixture.assertSettled("after the crash");
     }
 
     @Test

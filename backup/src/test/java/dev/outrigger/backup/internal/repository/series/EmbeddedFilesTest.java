@@ -12,17 +12,23 @@ import dev.outrigger.backup.internal.context.JobControl;
 import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.manifest.BackupFile;
+import dev.outrigger.backup.internal.format.manifest.BadManifestException;
 import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestCodec;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
+import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
+import dev.outrigger.backup.internal.format.manifest.ManifestTable;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
+import dev.outrigger.backup.internal.repository.BackupCommit;
+import dev.outrigger.backup.internal.store.ArchivedObjectsException;
 import dev.outrigger.backup.internal.store.Location;
 import dev.outrigger.backup.internal.store.MemoryStore;
 import dev.outrigger.backup.internal.store.MemoryStore.Operation;
+import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.backup.internal.store.StoreFullException;
 import dev.outrigger.backup.internal.store.StoredObject;
@@ -182,6 +188,48 @@ class EmbeddedFilesTest {
     }
 
     @Test
+    void anArchivedListDoesNotHideThatAnEmbeddedListAfterItHasLostItsPieces() throws Exception {
+        location.tables.remove(new TableName("empty"));
+        location.tables.put("users", Map.of("0/data", CONTENT.repeat(10), "1/data", "small"));
+        AtomicBoolean isLost = new AtomicBoolean();
+        MemoryStore store = location.store.newClient();
+        store.setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(Operation operation, String name) throws IOException {
+                if (operation == Operation.READ && name.endsWith(".pieces")) {
+                    throw new ArchivedObjectsException(List.of(new ObjectName(name)));
+                }
+                if (operation == Operation.STAT && name.endsWith("-damaged") && !isLost.getAndSet(true)) {
+                    for (StoredObject piece : pieces()) {
+                        location.store.pieces().delete(piece.name());
+                    }
+                }
+            }
+        });
+
+        assertThatThrownBy(() -> location.attempt(store, "node-1", "b1").run())
+                .isInstanceOf(BackupConflictException.class)
+                .hasMessageContaining("was removed from or changed at the location");
+        assertThat(location.listedIds()).isEmpty();
+    }
+
+    @Test
+    void onlyEmbeddedFilesMayTakeANewManifestBeyondTheLimitOfItsEntries() throws Exception {
+        location.backup("b1");
+        Manifest backup = manifest("b1");
+        BackupCommit commit = location.repository(location.store).commitOf(backup.id(), location.context());
+        long embedded = backup.files().mapToLong(BackupFile::embeddedBytes).sum();
+        long entries = ManifestSigner.NONE.codec().encode(padded(backup, 0)).length - embedded;
+        int room = Math.toIntExact(ManifestCodec.MAX_BYTES_OF_ENTRIES - entries);
+
+        assertThat(embedded).isPositive();
+        assertThatCode(() -> commit.requireReadable(padded(backup, room))).doesNotThrowAnyException();
+        assertThatThrownBy(() -> commit.requireReadable(padded(backup, room + 1)))
+                .isInstanceOf(BadManifestException.class)
+                .hasMessageContaining("more than the limit of " + ManifestCodec.MAX_BYTES_OF_ENTRIES);
+    }
+
+    @Test
     void aResumedBackupKeepsItsCompleteTables() throws Exception {
         location.tables.put("writers", Map.of("0/data", "last"));
         stopBeforeTheCommit("b1");
@@ -271,6 +319,24 @@ class EmbeddedFilesTest {
         });
         location.attempt(store, "node-1", id).run();
         return requests;
+    }
+
+    /** Returns a copy with a failed table whose error has the given length. */
+    private static Manifest padded(Manifest backup, int bytes) {
+        List<ManifestTable> tables = new ArrayList<>(backup.tables());
+        tables.add(ManifestTable.failed(new TableName("padding"), "x".repeat(bytes)));
+        return new Manifest(
+                backup.id(),
+                backup.timestamp(),
+                backup.origin(),
+                backup.product(),
+                backup.token(),
+                backup.status(),
+                backup.capabilities(),
+                backup.location(),
+                tables,
+                backup.lockedUntil(),
+                backup.deletion());
     }
 
     private void stopBeforeTheCommit(String id) {
