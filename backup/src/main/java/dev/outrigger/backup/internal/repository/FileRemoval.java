@@ -210,6 +210,7 @@ public final class FileRemoval {
                 .forEach(file -> {
                     files.increment();
                     bytes.add(file.bytes());
+                    control.transferred(file.bytes());
                 });
         StoredLocks locks = new StoredLocks(store, signer);
         ParallelRequests requests = ParallelRequests.of(store);
