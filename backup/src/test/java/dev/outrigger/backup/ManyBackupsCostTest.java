@@ -106,9 +106,9 @@ class ManyBackupsCostTest {
         at.run(Method.POST, "/gc");
         assertRequests(most, 0);
 
-        backUp(BACKUPS + 1, RULE); // The rule then deletes b1.
+        backUp(BACKUPS + 1, RULE); // The rule then deletes b1, which all the others justify.
         awaitCleanups();
-        assertRequests(150, 30);
+        assertRequests(BACKUPS + 150, BACKUPS + 30);
 
         at.run(Method.DELETE, "/backups/b249");
         assertRequests(most, 10);
