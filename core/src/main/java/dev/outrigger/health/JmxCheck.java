@@ -44,7 +44,7 @@ import javax.management.ObjectName;
  */
 public final class JmxCheck implements HealthCheck {
 
-    static final int MAX_LISTED_ATTRIBUTES = 30;
+    private static final int MAX_LISTED_ATTRIBUTES = 30;
 
     /** The action after a refusal. No other result has an action: callers add their own, and the agent recognizes a refusal by its presence. */
     private static final String WHEN_REFUSED =

@@ -45,7 +45,7 @@ import java.util.function.Supplier;
 /** The cluster features of a sidecar: connectivity probes and, if the node is in a cluster, its routes and the leave. */
 final class ClusterModule {
 
-    static final CheckOptions SHARD_METRICS =
+    private static final CheckOptions SHARD_METRICS =
             CheckOptions.readiness().interval(Duration.ofSeconds(5)).timeout(ProviderCallTracker.TIMEOUT);
 
     private final ProblemTimes problemTimes;

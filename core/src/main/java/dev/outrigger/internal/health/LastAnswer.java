@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class LastAnswer<T> implements Callable<T> {
 
     /** The age from which readers are told that an answer is old. */
-    static final Duration OLD = HostCalls.BRIEF;
+    private static final Duration OLD = HostCalls.BRIEF;
 
     private final HostCalls calls;
     private final LongSupplier nanoTime;

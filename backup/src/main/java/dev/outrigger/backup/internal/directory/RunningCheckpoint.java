@@ -31,7 +31,7 @@ final class RunningCheckpoint {
     private static final Log LOG = Log.of("outrigger.backup");
 
     /** Shorter than the time for which a node that closes waits for its jobs. */
-    static final Duration CLOSING_WAIT = Duration.ofSeconds(8);
+    private static final Duration CLOSING_WAIT = Duration.ofSeconds(8);
 
     /** The longest interval at which the cleaner polls. An abandoned action that writes nothing may hang for weeks. */
     private static final long IDLE_POLL_MILLIS = 100;

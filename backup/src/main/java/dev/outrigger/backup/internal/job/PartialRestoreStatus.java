@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  */
 public final class PartialRestoreStatus {
 
-    static final Duration MAX_AGE = Duration.ofHours(24);
+    private static final Duration MAX_AGE = Duration.ofHours(24);
 
     private static final int MAX_NAMED = 3;
 

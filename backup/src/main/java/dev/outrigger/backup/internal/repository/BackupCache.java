@@ -29,7 +29,7 @@ import java.util.function.LongSupplier;
  *
  * <p>For each version, it has the timestamp of the backup, or the {@link Mark} of anything else. That is enough to skip tombstones, which stay
  * for ever, and to find the backups of a page. It has a {@link BackupSummary} only of the backups that a reader has kept, and removes the least
- * recently used of these first. A {@link BackupFootprint} or {@link LocationOutline} gets only the room that the summaries leave. Safe for use by
+ * recently used of these first. A {@link BackupReferences} or {@link KnownPrefixes} gets only the room that the summaries leave. Safe for use by
  * many threads.
  */
 public final class BackupCache {
@@ -67,8 +67,9 @@ public final class BackupCache {
     private final Map<List<TableName>, WeakReference<List<TableName>>> lists = new WeakHashMap<>();
     private final Map<TableName, TableName> recentNames = new HashMap<>();
     private final TableMemory tables = new TableMemory();
-    private final Map<ObjectVersionMap.Key, BackupFootprint> footprints = new LinkedHashMap<>(16, 0.75f, true);
-    private final Map<Location, LocationOutline> outlines = new HashMap<>();
+    private final Map<ObjectVersionMap.Key, BackupReferences> referencesByVersion =
+            new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Location, KnownPrefixes> prefixesByLocation = new HashMap<>();
     private long entryBytes;
     private long forgottenAt;
 
@@ -134,7 +135,7 @@ public final class BackupCache {
     synchronized void putMark(ObjectVersionMap.Key version, Mark mark) {
         versions.put(version, number(mark));
         Optional.ofNullable(summaries.remove(version)).ifPresent(this::release);
-        removeFootprint(version);
+        removeReferences(version);
     }
 
     private static long number(Mark mark) {
@@ -163,7 +164,7 @@ public final class BackupCache {
         entryBytes += kept.bytes();
         tables.add(summary);
         Optional.ofNullable(summaries.put(version, kept)).ifPresent(this::release);
-        displaceFootprints(0);
+        displaceReferences(0);
         Iterator<Kept> oldest = summaries.values().iterator();
         while (!hasRoom(0)) {
             release(oldest.next());
@@ -171,44 +172,45 @@ public final class BackupCache {
         }
     }
 
-    synchronized Optional<BackupFootprint> footprint(ObjectVersionMap.Key version) {
+    synchronized Optional<BackupReferences> references(ObjectVersionMap.Key version) {
         forgetIfOld();
-        return Optional.ofNullable(footprints.get(version));
+        return Optional.ofNullable(referencesByVersion.get(version));
     }
 
-    /** Keeps a footprint if it fits. It displaces no other: a cleanup needs them all in turn, so it would then find none. */
-    synchronized void put(ObjectVersionMap.Key version, BackupFootprint footprint) {
-        Optional<BackupFootprint> earlier = footprint(version);
-        long more = footprint.memory() - earlier.map(BackupFootprint::memory).orElse(0L);
+    /** Keeps the references of a backup if they fit. They displace no others: a cleanup needs them all in turn, so it would then find none. */
+    synchronized void put(ObjectVersionMap.Key version, BackupReferences references) {
+        Optional<BackupReferences> earlier = references(version);
+        long more = references.memory() - earlier.map(BackupReferences::memory).orElse(0L);
         if (more > 0 && hasRoom(more)) {
-            footprints.put(version, footprint);
+            referencesByVersion.put(version, references);
             entryBytes += more;
         }
     }
 
-    synchronized void removeFootprint(ObjectVersionMap.Key version) {
-        Optional.ofNullable(footprints.remove(version)).ifPresent(footprint -> entryBytes -= footprint.memory());
+    synchronized void removeReferences(ObjectVersionMap.Key version) {
+        Optional.ofNullable(referencesByVersion.remove(version))
+                .ifPresent(references -> entryBytes -= references.memory());
     }
 
-    synchronized Optional<LocationOutline> outline(Location location) {
-        return Optional.ofNullable(outlines.get(location));
+    synchronized Optional<KnownPrefixes> knownPrefixes(Location location) {
+        return Optional.ofNullable(prefixesByLocation.get(location));
     }
 
-    /** Keeps an outline if it fits. It displaces footprints, since clients list far more often than a cleanup runs. */
-    synchronized void put(Location location, LocationOutline outline) {
-        Optional.ofNullable(outlines.remove(location)).ifPresent(earlier -> entryBytes -= earlier.memory());
-        long bytes = outline.memory();
-        displaceFootprints(bytes);
+    /** Keeps the prefixes if they fit. They displace references, since clients list far more often than a cleanup runs. */
+    synchronized void put(Location location, KnownPrefixes known) {
+        Optional.ofNullable(prefixesByLocation.remove(location)).ifPresent(earlier -> entryBytes -= earlier.memory());
+        long bytes = known.memory();
+        displaceReferences(bytes);
         if (hasRoom(bytes)) {
-            outlines.put(location, outline);
+            prefixesByLocation.put(location, known);
             entryBytes += bytes;
         }
     }
 
     /** Guarded by this. */
-    private void displaceFootprints(long needed) {
-        while (!hasRoom(needed) && !footprints.isEmpty()) {
-            removeFootprint(footprints.keySet().iterator().next());
+    private void displaceReferences(long needed) {
+        while (!hasRoom(needed) && !referencesByVersion.isEmpty()) {
+            removeReferences(referencesByVersion.keySet().iterator().next());
         }
     }
 
@@ -223,8 +225,8 @@ public final class BackupCache {
         if (now - forgottenAt >= MAX_AGE.toNanos()) {
             summaries.values().forEach(this::release);
             summaries.clear();
-            footprints.clear();
-            outlines.clear();
+            referencesByVersion.clear();
+            prefixesByLocation.clear();
             entryBytes = 0;
             forgottenAt = now;
         }

@@ -62,13 +62,13 @@ public final class BackupSummaries {
         summary.version().ifPresent(version -> cache.put(version, summary));
     }
 
-    /** Returns the outline that was last {@linkplain #keep(LocationOutline) kept}, however old it is. */
-    public Optional<LocationOutline> outline() {
-        return cache.outline(repository.location());
+    /** Returns the prefixes that were last {@linkplain #keep(KnownPrefixes) kept}, however old they are. */
+    public Optional<KnownPrefixes> knownPrefixes() {
+        return cache.knownPrefixes(repository.location());
     }
 
-    public void keep(LocationOutline outline) {
-        cache.put(repository.location(), outline);
+    public void keep(KnownPrefixes known) {
+        cache.put(repository.location(), known);
     }
 
     /** Reads afresh, as {@link StoredManifests#readOrMalformed} does. Returns empty if there is no manifest, or a tombstone. */

@@ -89,14 +89,14 @@ public final class ManifestBatchReader {
         return entry.object().flatMap(this::knownTombstone).isPresent();
     }
 
-    /** Returns the footprint of a backup, if the cache has it for the listed version. Each read of a manifest leaves one. Sends no request. */
-    public Optional<BackupFootprint> knownFootprint(Entry entry) {
-        return entry.object().flatMap(listed -> cache.footprint(version(listed, "")));
+    /** Returns the references of a backup, if the cache has them for the listed version. Each read of a manifest leaves them. Sends no request. */
+    public Optional<BackupReferences> knownReferences(Entry entry) {
+        return entry.object().flatMap(listed -> cache.references(version(listed, "")));
     }
 
-    /** Adds the pieces that the lists of a manifest name to its footprint, if the cache has that. */
+    /** Adds the pieces that the lists of a manifest name to its references, if the cache has those. */
     public void keepPieces(Entry entry, String token, long[] encoded) {
-        knownFootprint(entry)
+        knownReferences(entry)
                 .filter(known -> known.facts().token().equals(token))
                 .ifPresent(known -> cache.put(version(entry.object().orElseThrow(), ""), known.withPieces(encoded)));
     }
@@ -210,7 +210,7 @@ public final class ManifestBatchReader {
                             Manifest.tombstone(id, Instant.EPOCH, new HostProduct("unknown", ""), "unknown", status));
             return known.isPresent() ? Optional.of(new Read(known.get(), true)) : readAndRemember(id, listed);
         } catch (IOException | BadManifestException e) {
-            cache.removeFootprint(version(listed, ""));
+            cache.removeReferences(version(listed, ""));
             throw e;
         } finally {
             done.run();
@@ -229,7 +229,7 @@ public final class ManifestBatchReader {
             cache.putMark(
                     version(listed, ""), manifest.status() == ManifestStatus.ABORTED ? Mark.ABORTED : Mark.DELETED);
         } else if (manifest.status().isBackup() && isAsListed) {
-            cache.put(version(listed, ""), BackupFootprint.of(manifest));
+            cache.put(version(listed, ""), BackupReferences.of(manifest));
         }
         return Optional.of(new Read(manifest, isAsListed));
     }

@@ -70,7 +70,7 @@ public final class OrphanFinder {
     /** Adds the files that a manifest or tombstone names. */
     public void add(Manifest decided) {
         if (decided.status().isBackup()) {
-            add(BackupFootprint.of(decided));
+            add(BackupReferences.of(decided));
         } else {
             add(decided.id());
             decided.files().map(BackupFile::name).forEach(file -> files.add(file.value()));
@@ -78,7 +78,7 @@ public final class OrphanFinder {
     }
 
     /** Adds the files of a backup that exists. */
-    public void add(BackupFootprint backup) {
+    public void add(BackupReferences backup) {
         add(backup.facts().id());
         backups.add(backup.facts().id().value());
         backup.addFilesTo(files);

@@ -109,7 +109,7 @@ class BackupCacheTest {
                 ManifestSigner.with(other).acceptingUnsigned(),
                 first.acceptingUnsigned().accepting(List.of(other)))) {
             assertThat(cached(with(signer), Detail.TABLES)).isEmpty();
-            assertThat(with(signer).listedManifests().knownFootprint(list())).isEmpty();
+            assertThat(with(signer).listedManifests().knownReferences(list())).isEmpty();
             assertThat(with(signer)
                             .summaries()
                             .known(list(), VerificationHistory.NONE)
@@ -156,7 +156,7 @@ class BackupCacheTest {
                 .isInstanceOf(StoreException.class);
 
         assertThat(cached(repository, Detail.CONTENTS)).isEmpty();
-        assertThat(repository.listedManifests().knownFootprint(list())).isEmpty();
+        assertThat(repository.listedManifests().knownReferences(list())).isEmpty();
     }
 
     @Test
@@ -165,30 +165,30 @@ class BackupCacheTest {
 
         clock.advance(BackupCache.MAX_AGE.minusSeconds(1));
         assertThat(cached(repository, Detail.TABLES)).isPresent();
-        assertThat(repository.listedManifests().knownFootprint(list())).isPresent();
+        assertThat(repository.listedManifests().knownReferences(list())).isPresent();
 
         clock.advance(Duration.ofSeconds(1));
-        assertThat(repository.listedManifests().knownFootprint(list())).isEmpty();
+        assertThat(repository.listedManifests().knownReferences(list())).isEmpty();
         assertThat(cached(repository, Detail.TABLES)).isEmpty();
     }
 
     @Test
-    void footprintsGetOnlyTheRoomThatSummariesLeave() throws Exception {
-        BackupFootprint large = repository
+    void referencesGetOnlyTheRoomThatSummariesLeave() throws Exception {
+        BackupReferences large = repository
                 .listedManifests()
-                .knownFootprint(list())
+                .knownReferences(list())
                 .orElseThrow()
                 .withPieces(new long[125_000]); // A million bytes.
         IntStream.range(100, 120).forEach(number -> cache.put(key(number), large));
         assertThat(IntStream.range(100, 120)
-                        .filter(number -> cache.footprint(key(number)).isPresent()))
+                        .filter(number -> cache.references(key(number)).isPresent()))
                 .containsExactlyElementsOf(IntStream.range(100, 116).boxed().toList());
 
         IntStream.range(0, 16).forEach(number -> put(number, tables(number + "x".repeat(85), 5_750)));
 
         assertThat(cached(16)).isEqualTo(16);
         assertThat(IntStream.range(100, 120))
-                .allMatch(number -> cache.footprint(key(number)).isEmpty());
+                .allMatch(number -> cache.references(key(number)).isEmpty());
     }
 
     @Test

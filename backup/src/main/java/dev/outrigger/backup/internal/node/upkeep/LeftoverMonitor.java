@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 final class LeftoverMonitor {
 
     /** Each attempt visits all files that stay. */
-    static final Duration INTERVAL = Duration.ofMinutes(1);
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
 
     private final Leftovers leftovers;
     private final LongSupplier nanoTime;

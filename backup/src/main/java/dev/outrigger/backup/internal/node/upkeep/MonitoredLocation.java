@@ -27,7 +27,7 @@ final class MonitoredLocation {
     static final Duration INTERVAL = Duration.ofHours(6);
 
     /** The time between scans while there is a problem. The operator may have solved it on another member, or at the store. */
-    static final Duration INTERVAL_WHILE_STOPPED = Duration.ofMinutes(5);
+    private static final Duration INTERVAL_WHILE_STOPPED = Duration.ofMinutes(5);
 
     private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofMinutes(1);
 

@@ -9,7 +9,7 @@ import dev.outrigger.backup.internal.format.names.RepositoryFileName.ManifestNam
 import dev.outrigger.backup.internal.format.names.WriterIndexEntry;
 import dev.outrigger.backup.internal.format.names.WriterName;
 import dev.outrigger.backup.internal.repository.BackupRepository;
-import dev.outrigger.backup.internal.repository.LocationOutline;
+import dev.outrigger.backup.internal.repository.KnownPrefixes;
 import dev.outrigger.backup.internal.store.S3Location;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,13 +25,13 @@ import java.util.stream.Stream;
 /**
  * Lists the manifests and records of all backups at a location, without the files of their tables where it can.
  *
- * <p>An id can begin like any of those files, so only a listing of all names is sure to find each manifest. It leaves a {@link LocationOutline}.
+ * <p>An id can begin like any of those files, so only a listing of all names is sure to find each manifest. It leaves the {@link KnownPrefixes}.
  * For a while, further lists ask only for the ids that nodes make, those in the indexes of the known writers, and the known others. They miss a
  * new backup only if a client has chosen its id, and no known writer has indexed it. Used by one thread, once.
  */
 final class CatalogListing {
 
-    /** How long an outline counts. */
+    /** How long the known prefixes count. */
     static final Duration MAX_AGE = Duration.ofMinutes(10);
 
     /** With fewer files of tables, one listing of all names costs less than the further requests. */
@@ -61,10 +61,10 @@ final class CatalogListing {
     /** Visits the files of each backup ascending by name. */
     void forEach(BackupRepository.Visitor visitor) throws IOException {
         long now = ticker.nanoTime();
-        Optional<LocationOutline> recent =
-                repository.summaries().outline().filter(outline -> now - outline.listedAt() < MAX_AGE.toNanos());
+        Optional<KnownPrefixes> recent =
+                repository.summaries().knownPrefixes().filter(known -> now - known.listedAt() < MAX_AGE.toNanos());
         if (recent.isPresent()) {
-            listOutlined(recent.get(), visitor);
+            listKnown(recent.get(), visitor);
             return;
         }
         repository.forEach((file, object) -> {
@@ -77,7 +77,7 @@ final class CatalogListing {
                 && otherFiles <= MAX_OTHER_FILES) {
             indexes.add(WriterIndexEntry.prefix(writer));
             chosen.removeAll(indexed);
-            repository.summaries().keep(new LocationOutline(now, indexes, chosen));
+            repository.summaries().keep(new KnownPrefixes(now, indexes, chosen));
         }
     }
 
@@ -98,9 +98,9 @@ final class CatalogListing {
         return GENERATED.stream().noneMatch(id.value()::startsWith);
     }
 
-    private void listOutlined(LocationOutline outline, BackupRepository.Visitor visitor) throws IOException {
-        chosen.addAll(outline.unindexed());
-        list(outline.indexes().stream(), (file, object) -> {
+    private void listKnown(KnownPrefixes known, BackupRepository.Visitor visitor) throws IOException {
+        chosen.addAll(known.unindexed());
+        list(known.indexes().stream(), (file, object) -> {
             if (file instanceof WriterIndexEntry entry && isChosen(entry.id())) {
                 chosen.add(entry.id());
             }

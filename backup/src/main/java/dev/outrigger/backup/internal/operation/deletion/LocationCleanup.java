@@ -15,7 +15,7 @@ import dev.outrigger.backup.internal.format.names.RepositoryFileName;
 import dev.outrigger.backup.internal.format.names.RepositoryFileName.LockName;
 import dev.outrigger.backup.internal.format.names.RepositoryFileName.ManifestName;
 import dev.outrigger.backup.internal.format.names.VerificationRecordName;
-import dev.outrigger.backup.internal.repository.BackupFootprint;
+import dev.outrigger.backup.internal.repository.BackupReferences;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.OrphanFinder;
@@ -161,8 +161,8 @@ public final class LocationCleanup {
             } else if (file instanceof ManifestName manifest && !locked.contains(manifest.id())) {
                 owners.add(manifest.id());
                 ManifestBatchReader.Entry entry = ManifestBatchReader.Entry.of(manifest.id(), object);
-                Optional<BackupFootprint> known =
-                        manifests.knownFootprint(entry).filter(any -> !expired.contains(manifest.id()));
+                Optional<BackupReferences> known =
+                        manifests.knownReferences(entry).filter(any -> !expired.contains(manifest.id()));
                 if (known.isPresent()) {
                     keep(known.get());
                 } else if (!manifests.isKnownTombstone(entry)) {
@@ -174,7 +174,7 @@ public final class LocationCleanup {
             }
         }
 
-        private void keep(BackupFootprint backup) {
+        private void keep(BackupReferences backup) {
             owners.add(backup);
             totals.add(backup);
         }
@@ -223,7 +223,7 @@ public final class LocationCleanup {
         private void collect(List<Manifest> decided) throws IOException {
             for (Manifest manifest : decided) {
                 if (manifest.status().isBackup()) {
-                    keep(BackupFootprint.of(manifest));
+                    keep(BackupReferences.of(manifest));
                 } else {
                     owners.add(manifest);
                 }

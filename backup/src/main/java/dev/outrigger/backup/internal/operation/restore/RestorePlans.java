@@ -25,11 +25,11 @@ public final class RestorePlans {
     private static final int MAX_ATTEMPTS = 100;
 
     private final PlanStore store;
-    private final PlanParser parser;
+    private final ParsedPlanCache parsed;
 
     public RestorePlans(PlanStore store) {
         this.store = store;
-        this.parser = PlanParser.of(store);
+        this.parsed = ParsedPlanCache.of(store);
     }
 
     /**
@@ -63,7 +63,7 @@ public final class RestorePlans {
             return Optional.empty();
         }
         try {
-            return Optional.of(parser.parse(stored.content()));
+            return Optional.of(parsed.parse(stored.content()));
         } catch (RuntimeException e) {
             LOG.error(
                     "The plan of restore {} is damaged or from a later version, so that restore does not continue."
@@ -110,7 +110,7 @@ public final class RestorePlans {
                 return plan;
             }
             byte[] content = next.encode();
-            parser.remember(content, next);
+            parsed.remember(content, next);
             OptionalLong version = store.write(restore, stored.orElseThrow().version(), content);
             if (version.isPresent()) {
                 return Optional.of(next);

@@ -23,7 +23,7 @@ import java.util.OptionalLong;
 public final class UnreadablePlanTracker implements PlanStore, AutoCloseable {
 
     private final PlanStore store;
-    private final PlanParser parser = new PlanParser();
+    private final ParsedPlanCache parsed = new ParsedPlanCache();
 
     /** Whether each plan can be read. Never changed, only replaced. */
     private volatile Map<Version, Boolean> readable = Map.of();
@@ -34,8 +34,8 @@ public final class UnreadablePlanTracker implements PlanStore, AutoCloseable {
 
     private record Version(RestoreId restore, long number) {}
 
-    PlanParser parser() {
-        return parser;
+    ParsedPlanCache parsed() {
+        return parsed;
     }
 
     @Override
@@ -54,7 +54,7 @@ public final class UnreadablePlanTracker implements PlanStore, AutoCloseable {
     private boolean isReadable(StoredPlan plan) {
         try {
             if (RestorePlan.isPlan(plan.restore())) {
-                parser.parse(plan.content());
+                parsed.parse(plan.content());
             }
             return true;
         } catch (RuntimeException e) {

@@ -3,7 +3,7 @@ package dev.outrigger.backup.internal.repository.retention;
 import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.names.RuleName;
 import dev.outrigger.backup.internal.format.names.WriterName;
-import dev.outrigger.backup.internal.repository.BackupFootprint;
+import dev.outrigger.backup.internal.repository.BackupReferences;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public final class BackupTotals {
         }
     }
 
-    public void add(BackupFootprint backup) {
+    public void add(BackupReferences backup) {
         Optional<BackupOrigin> origin = backup.facts().origin();
         add(
                 Group.of(origin.map(BackupOrigin::writer), origin.flatMap(BackupOrigin::rule)),

@@ -206,7 +206,7 @@ public final class PieceSweep {
         ManifestBatchReader manifests = repository.listedManifests();
         List<ManifestBatchReader.Entry> unknown = new ArrayList<>();
         byBackup.forEach((id, members) -> manifests
-                .knownFootprint(entries.apply(id))
+                .knownReferences(entries.apply(id))
                 .ifPresentOrElse(
                         backup -> members.forEach(member -> used.add(member, backup)),
                         () -> unknown.add(entries.apply(id))));

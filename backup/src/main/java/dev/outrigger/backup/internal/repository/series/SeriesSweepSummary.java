@@ -4,7 +4,7 @@ import dev.outrigger.backup.internal.format.manifest.BackupOrigin;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.WriterName;
-import dev.outrigger.backup.internal.repository.BackupFootprint;
+import dev.outrigger.backup.internal.repository.BackupReferences;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,7 +25,7 @@ final class SeriesSweepSummary {
         this.series = series;
     }
 
-    void addBackup(BackupFootprint.Facts backup) {
+    void addBackup(BackupReferences.Facts backup) {
         tokens.put(backup.id(), backup.token());
         listBytes += backup.listBytes();
         if (sequenceOf(backup.origin()) >= sequenceOf(newest)) {

@@ -10,7 +10,7 @@ import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.format.names.SeriesId;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.repository.ApproximateSet;
-import dev.outrigger.backup.internal.repository.BackupFootprint;
+import dev.outrigger.backup.internal.repository.BackupReferences;
 import dev.outrigger.backup.internal.repository.BackupRepository;
 import dev.outrigger.backup.internal.repository.ManifestBatchReader;
 import dev.outrigger.backup.internal.repository.pieces.FailedReadException;
@@ -90,13 +90,13 @@ final class UsedPieces {
     /** Adds the manifest or tombstone of a member. */
     void add(SeriesMarkName.Member member, Manifest decided) {
         if (decided.status().isBackup()) {
-            add(member, BackupFootprint.of(decided));
+            add(member, BackupReferences.of(decided));
         } else if (decided.status() != ManifestStatus.ABORTED) {
             addDeleted(member);
         }
     }
 
-    void add(SeriesMarkName.Member member, BackupFootprint backup) {
+    void add(SeriesMarkName.Member member, BackupReferences backup) {
         backup.addGroupsTo(groups);
         if (backup.facts().series().equals(Optional.of(member.series()))) { // It may have begun again in another one.
             useOf(member).addBackup(backup.facts());
@@ -128,9 +128,9 @@ final class UsedPieces {
                 List<ManifestBatchReader.Entry> unknown = new ArrayList<>();
                 use.tokens()
                         .forEach((id, token) -> manifests
-                                .knownFootprint(entries.apply(id))
+                                .knownReferences(entries.apply(id))
                                 .filter(known -> known.facts().token().equals(token))
-                                .flatMap(BackupFootprint::pieces)
+                                .flatMap(BackupReferences::pieces)
                                 .ifPresentOrElse(marks::addEncoded, () -> unknown.add(entries.apply(id))));
                 manifests.forEachBatch(unknown, control, batch -> mark(use, batch, marks));
             }

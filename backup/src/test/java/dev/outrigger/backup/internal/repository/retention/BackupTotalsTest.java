@@ -8,7 +8,7 @@ import dev.outrigger.backup.internal.format.manifest.Manifest;
 import dev.outrigger.backup.internal.format.manifest.ManifestStatus;
 import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.WriterName;
-import dev.outrigger.backup.internal.repository.BackupFootprint;
+import dev.outrigger.backup.internal.repository.BackupReferences;
 import dev.outrigger.backup.internal.repository.retention.BackupTotals.Group;
 import dev.outrigger.backup.internal.store.StoreCapabilities;
 import java.util.List;
@@ -20,7 +20,7 @@ class BackupTotalsTest {
     private final BackupTotals totals = new BackupTotals();
 
     private void add(String writer) {
-        totals.add(BackupFootprint.of(new Manifest(
+        totals.add(BackupReferences.of(new Manifest(
                 new BackupId("b1"),
                 TestLocation.START,
                 Optional.of(new BackupOrigin(new WriterName(writer), 1, Optional.empty(), Optional.empty())),

@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
  * Remembers the plan that was read or written last. Most reads find the same content, and comparing it costs far less than parsing. Safe for use by
  * many threads.
  */
-final class PlanParser {
+final class ParsedPlanCache {
 
     private volatile SoftReference<@Nullable Parsed> last = new SoftReference<>(null);
 
     private record Parsed(byte[] content, RestorePlan plan) {}
 
-    /** Returns the parser that all readers of a node's store share. */
-    static PlanParser of(PlanStore store) {
-        return store instanceof UnreadablePlanTracker ofNode ? ofNode.parser() : new PlanParser();
+    /** Returns the cache that all readers of a node's store share. */
+    static ParsedPlanCache of(PlanStore store) {
+        return store instanceof UnreadablePlanTracker ofNode ? ofNode.parsed() : new ParsedPlanCache();
     }
 
     /** @throws RuntimeException if the plan is malformed, or of a later version */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * What a backup occupies at its location, which is all that a cleanup needs of a backup that stays. It has 8 bytes for each file and piece group,
  * and nothing of what the manifest embeds. Immutable.
  */
-public final class BackupFootprint {
+public final class BackupReferences {
 
     /** The estimated memory without the arrays, including the overhead of the cache. */
     private static final int FIXED_BYTES = 800;
@@ -40,7 +40,7 @@ public final class BackupFootprint {
             long addedBytes,
             long listBytes) {}
 
-    private BackupFootprint(Facts facts, long[] files, long[] groups, Optional<long[]> pieces) {
+    private BackupReferences(Facts facts, long[] files, long[] groups, Optional<long[]> pieces) {
         this.facts = facts;
         this.files = files;
         this.groups = groups;
@@ -48,8 +48,8 @@ public final class BackupFootprint {
     }
 
     /** Summarizes a manifest that is no tombstone. */
-    public static BackupFootprint of(Manifest backup) {
-        return new BackupFootprint(
+    public static BackupReferences of(Manifest backup) {
+        return new BackupReferences(
                 new Facts(
                         backup.id(),
                         backup.token(),
@@ -57,7 +57,7 @@ public final class BackupFootprint {
                         backup.series(),
                         backup.fileBytes(),
                         backup.addedBytes(),
-                        backup.shards().mapToLong(BackupFootprint::listBytes).sum()),
+                        backup.shards().mapToLong(BackupReferences::listBytes).sum()),
                 fingerprints(backup.files()
                         .filter(file -> !file.isEmbedded())
                         .map(file -> file.name().value())),
@@ -93,11 +93,11 @@ public final class BackupFootprint {
         return pieces.map(long[]::clone);
     }
 
-    public BackupFootprint withPieces(long[] encoded) {
-        return new BackupFootprint(facts, files, groups, Optional.of(encoded.clone()));
+    public BackupReferences withPieces(long[] encoded) {
+        return new BackupReferences(facts, files, groups, Optional.of(encoded.clone()));
     }
 
-    /** Returns roughly how many bytes of memory the footprint needs. */
+    /** Returns roughly how many bytes of memory the references need. */
     long memory() {
         long numbers = (long) files.length
                 + groups.length

@@ -11,17 +11,17 @@ import java.util.stream.Stream;
  * @param indexes how the entries in the index of each writer begin
  * @param unindexed the backups that have neither an entry in an index nor an id that a node has made
  */
-public record LocationOutline(long listedAt, Set<String> indexes, Set<BackupId> unindexed) {
+public record KnownPrefixes(long listedAt, Set<String> indexes, Set<BackupId> unindexed) {
 
     private static final int FIXED_BYTES = 300;
     private static final int NAME_BYTES = 70;
 
-    public LocationOutline {
+    public KnownPrefixes {
         indexes = Set.copyOf(indexes);
         unindexed = Set.copyOf(unindexed);
     }
 
-    /** Returns roughly how many bytes of memory the outline needs. */
+    /** Returns roughly how many bytes of memory the prefixes need. */
     long memory() {
         return FIXED_BYTES
                 + Stream.concat(indexes.stream(), unindexed.stream().map(BackupId::value))
