@@ -227,10 +227,13 @@ class BucketBackupsTest {
                 .string("id");
 
         JsonObject result = at.node.await(verifyAll, "completed").object("result");
-        assertThat(at.node.get("/backups?location=" + ROOT)).contains("\"error\":\"The store has archived");
         assertThat(result.longValue("backups")).isOne();
         assertThat(result.objects("damaged")).isEmpty();
         assertThat(result.optionalStrings("archived")).contains(List.of("b1", "b2", "b3", "b4"));
+
+        at.close(); // This process still knows the manifest of b4.
+        start(UnaryOperator.identity());
+        assertThat(at.node.get("/backups?location=" + ROOT)).contains("\"error\":\"The store has archived");
     }
 
     @Test

@@ -205,6 +205,7 @@ class IncrementalStoresTest {
             List<List<PieceGroupId>> groups = new ArrayList<>();
             for (String leader : List.of("n3", "n2", "n3")) {
                 cluster.leaders.put(2, leader);
+                cluster.clock.advance(Duration.ofSeconds(1)); // The first table then has the backup's own piece.
                 String id = "b" + groups.size();
                 assertThat(first.post("/backup", TestNode.backupRequest(id, RULE.substring(1))))
                         .contains("\"status\":\"completed\"");
@@ -246,10 +247,12 @@ class IncrementalStoresTest {
             first.post("/backup", TestNode.backupRequest("b1", RULE.substring(1)));
             SeriesId series =
                     manifests.read(new BackupId("b1")).orElseThrow().series().orElseThrow();
+            cluster.leaders.put(2, "n2");
+            cluster.node("n2").tables.put(TestCluster.UPPER, TableDescription.NONE, Map.of("2/c", "changed"));
             cluster.node("n2").store.setHook(new MemoryStore.Hook() {
                 @Override
                 public void after(MemoryStore.Operation operation, String name) throws IOException {
-                    if (operation == MemoryStore.Operation.COMMIT && name.endsWith(".pieces")) {
+                    if (operation == MemoryStore.Operation.COMMIT && name.endsWith(".zst")) {
                         cluster.sharedStore.pieces().replace(new SeriesMarkName.DamageMark(series).file(), new byte[0]);
                     }
                 }

@@ -45,14 +45,15 @@ class RestoreRequestsTest {
             node.tables.allowTestRestores();
             node.start().post("/backup", backupRequest("b1", "\"rule\":\"default\""));
             awaitJobs(node::get);
-            int files = tables + tables * shards;
+            // An incremental backup has its small lists and metadata in the manifest, and one piece for each shard.
+            int files = incremental ? 0 : tables + tables * shards;
             int pieces = incremental ? tables * shards : 0;
             String what = tables + " tables of " + shards + " shards, incremental " + incremental + ": ";
 
             assertCost(node, what, "/backups/b1/verify", AT, 2 * files + pieces);
             assertCost(node, what, "/backups/b1/prove", AT, 2 * files + pieces);
-            // The plan reads the metadata and the lists too.
-            assertCost(node, what, "/restore", RESTORE, 2 * files + tables + 2 * pieces);
+            // The plan reads the files of metadata too.
+            assertCost(node, what, "/restore", RESTORE, 2 * files + (incremental ? pieces : tables));
             assertThat(node.tables.contents(new TableName("t0")).orElseThrow()).containsEntry("shards/0/file", "0 0");
         }
     }
