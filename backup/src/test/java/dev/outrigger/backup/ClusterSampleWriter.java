@@ -128,6 +128,6 @@ final class ClusterSampleWriter {
     }
 
     private boolean hasPlanWith(String text) throws IOException {
-        return cluster.plans.ofJobs().stream().anyMatch(plan -> new String(plan.content(), UTF_8).contains(text));
+        return cluster.plans.list().stream().anyMatch(plan -> new String(plan.content(), UTF_8).contains(text));
     }
 }
