@@ -8,9 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.outrigger.backup.internal.store.MemoryStore.Operation;
 import dev.outrigger.backup.spi.BackupPolicy;
 import dev.outrigger.testing.ReleasedSample;
+import dev.outrigger.testing.Releases;
 import dev.outrigger.testing.TestFiles;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Writes the samples for {@link ReleasedRestoreStateTest}. Runs as a test only if it is named, as {@code add-release.sh} does. */
@@ -21,6 +24,15 @@ final class RestoreStateSampleWriter {
     @Test
     void whatANodeKnowsDuringAndAfterARestore() throws Exception {
         SAMPLE.writeNext();
+        // The result of a restore names the tables that it has set aside, and no sample may depend on where it was
+        // written.
+        Path root = Releases.next(SAMPLE.name());
+        try (Stream<Path> files = Files.walk(root)) {
+            for (Path record :
+                    files.filter(file -> file.getParent().endsWith("ops/tasks")).toList()) {
+                Files.writeString(record, Files.readString(record).replace(root.toString(), "/srv"));
+            }
+        }
     }
 
     private static void write(Path root) throws Exception {
