@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.TestLocation;
+import dev.outrigger.backup.TestPieces;
 import dev.outrigger.backup.internal.context.JobControl;
-import dev.outrigger.backup.internal.context.PieceSettings;
 import dev.outrigger.backup.internal.format.encryption.EncryptionKeys;
 import dev.outrigger.backup.internal.format.manifest.ManifestShard;
 import dev.outrigger.backup.internal.format.manifest.ManifestSigner;
@@ -62,7 +62,8 @@ class MillionsOfPiecesSweepTest {
 
         private Sweeper(Path directory) throws Exception {
             location = new TestLocation(directory);
-            location.pieces = new PieceSettings((at, rule) -> 5, 2_048, directory.resolve("spool"));
+            location.pieces = TestPieces.withoutEmbedding(5, directory);
+            location.requestedAt = Optional.of(TestLocation.START); // So that b2 has the piece of b1.
             location.backup("b1", "empty");
             location.backup("b2", "empty");
             BackupRepository repository = location.repository(location.store);
@@ -131,11 +132,16 @@ class MillionsOfPiecesSweepTest {
         private ObjectStore withPieces() {
             return (ObjectStore) Proxy.newProxyInstance(
                     getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, (proxy, method, arguments) -> {
+                        if (method.getName().equals("tryDelete")) {
+                            return arguments[0];
+                        }
                         if (method.getName().equals("delete")) {
                             long number = PieceName.parse((ObjectName) arguments[0])
                                     .orElseThrow()
                                     .number();
-                            removed.set((int) (number / STEP));
+                            synchronized (removed) {
+                                removed.set((int) (number / STEP));
+                            }
                             return null;
                         }
                         if (method.getName().equals("forEach")
