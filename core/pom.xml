@@ -79,5 +79,11 @@
             <artifactId>outrigger-test-support</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- Unpacks the samples of releases. -->
+        <dependency>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>commons-compress</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

@@ -42,7 +42,7 @@
             <groupId>org.junit.platform</groupId>
             <artifactId>junit-platform-launcher</artifactId>
         </dependency>
-        <!-- Only for TarArchives. The modules that use it have this library through outrigger-backup. -->
+        <!-- Only for TarArchives. The modules that use it bring this library themselves. -->
         <dependency>
             <groupId>org.apache.commons</groupId>
             <artifactId>commons-compress</artifactId>

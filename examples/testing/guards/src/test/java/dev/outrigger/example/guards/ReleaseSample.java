@@ -110,10 +110,17 @@ record ReleaseSample(Path root, String host) {
     }
 
     private void relocateReplacement() throws IOException {
-        Path file = state().resolve("replacement.json");
-        if (Files.exists(file)) { // Since 0.3.0.
+        for (Path file : replacementFiles()) {
             Files.writeString(file, relocate(Files.readString(file)));
         }
+    }
+
+    /** Returns the files in which the node remembers its locations. Releases before 0.3.0 have none. */
+    List<Path> replacementFiles() {
+        return Stream.of("replacement.json", ".lineage.json")
+                .map(state()::resolve)
+                .filter(Files::exists)
+                .toList();
     }
 
     String relocate(String document) {

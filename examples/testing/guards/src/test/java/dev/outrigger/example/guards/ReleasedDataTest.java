@@ -81,7 +81,7 @@ final class ReleasedDataTest {
                 .filter(name -> name.endsWith(".json"))
                 .map(name -> name.replace(".json", ""))
                 .toList();
-        boolean knowsReplacements = Files.exists(sample.state().resolve("replacement.json"));
+        boolean knowsReplacements = !sample.replacementFiles().isEmpty();
         start();
 
         assertKeys(600);
