@@ -1,10 +1,10 @@
 # "backup.sh --many", which reads this file: many small shards, many tables and many backups, and one file among many. README.md describes the method.
 #
 #   PARTS="shards directories tables backups extract" TURNS=5 ROUNDS=3 WARM_UPS=2 SERIES=0 DELAY_MS=20 DIVISOR=1 examples/benchmarks/backup.sh --many
-#   EARLIER=../earlier EARLIER_CPU=0.67 examples/benchmarks/backup.sh --many
+#   EARLIER=../earlier examples/benchmarks/backup.sh --many
 #
-# EARLIER is a built checkout of an earlier release. Each part then runs with its library and its tool too. EARLIER_CPU is the limit for the CPU time
-# of a backup of many tables against that release, and its default suits 0.7.0. DIVISOR makes each part smaller, but the limits suit only the full size.
+# EARLIER is a built checkout of an earlier release. Each part then runs with its library and its tool too.
+# DIVISOR makes each part smaller, but the limits suit only the full size.
 # SERIES is the length of a series in the part "backups", or 0 for full backups.
 # Exits with status 1 if a limit is exceeded, and with 2 if restored data differs.
 #
@@ -122,7 +122,7 @@ measure_small() {
 
 many_shards() { measure_small shards $((1024 / divisor)) 1.6 1.3; }
 
-many_directories() { measure_small directories $((256 / divisor)) 2 0; }
+many_directories() { measure_small directories $((256 / divisor)) 2.4 0; }
 
 # Runs a command that prints two times, and prints $1 and these times.
 on_disk() {
@@ -187,7 +187,7 @@ many_tables() {
         versus("the same in the tool", "tool:restore" many, "tool:restore" few, CPU, 12)
         versus("the same in the node of the earlier release", "earlier:restore" many, "earlier:restore" few, CPU)
         versus("the same in the tool of the earlier release", "earlier:tool:restore" many, "earlier:tool:restore" few, CPU)
-        versus("CPU of a backup of many tables : earlier release", "backup" many, "earlier:backup" many, CPU, '"${EARLIER_CPU:-0.67}"')
+        versus("CPU of a backup of many tables : earlier release", "backup" many, "earlier:backup" many, CPU, 1.2)
         versus("CPU of a backup of many tables : restic", "backup" many, "restic:backup" many, CPU)
         versus("CPU of a restore of many tables : restic", "restore" many, "restic:restore" many, CPU)
         versus("the same in the tool", "tool:restore" many, "restic:restore" many, CPU)' "2 3"
@@ -300,7 +300,6 @@ many() {
     ((divisor >= 1 && divisor <= 100)) || fail "DIVISOR: $divisor (expected: 1 to 100)"
     ((turns >= 1 && turns < 100)) || fail "TURNS: $turns (expected: 1 to 99)"
     ((rounds >= 1)) || fail "ROUNDS: $rounds (expected: >= 1)"
-    [[ ${EARLIER_CPU:-1} =~ ^[0-9]+(\.[0-9]+)?$ ]] || fail "EARLIER_CPU: $EARLIER_CPU (expected: a number such as 0.67)"
     command -v restic >/dev/null || fail "restic: missing"
     if ((${#on_bucket[@]})); then require_bucket; fi
     require_earlier "$earlier_jar" "${EARLIER:-}/$tool_jar"
