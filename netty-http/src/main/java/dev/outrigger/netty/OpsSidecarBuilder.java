@@ -199,7 +199,8 @@ public final class OpsSidecarBuilder implements Registrar {
     /**
      * Requires authentication for all routes but probes, at all addresses.
      *
-     * <p>Default: everybody who reaches the port may read. Only local clients and those with a verified certificate may write.
+     * <p>Default: everybody who reaches the port may read. Only local clients and those with a verified
+     * certificate may write.
      *
      * <p>Probes stay open because a kubelet and most load balancers cannot authenticate. Callers without the permission
      * to read get the verdict of a probe, but no messages or details. {@link #protectProbes()} requires authentication
