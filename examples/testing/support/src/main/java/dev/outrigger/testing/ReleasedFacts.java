@@ -9,7 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A list of facts that each release since 0.7.0 has, such as its metrics. A fact is one line about something that scripts and
+ * A list of facts that each release since 0.8.0 has, such as its metrics. A fact is one line about something that scripts and
  * operators rely on, such as {@code metric outrigger_gate_open has the label gate}. A test finds the facts of today's
  * code by running it. They may be more than those of a release, but fewer only on purpose.
  *

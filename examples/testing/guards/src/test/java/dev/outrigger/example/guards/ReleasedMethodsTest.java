@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The types, methods and constants that the manual of a release since 0.7.0 names still exist. The rest of the API is free. */
+/** The types, methods and constants that the manual of a release since 0.8.0 names still exist. The rest of the API is free. */
 @Tag("documents")
 final class ReleasedMethodsTest {
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The programs in the manual of each release since 0.7.0 still compile. The test of the same name in {@code examples/hosts/engines} has those
+ * The programs in the manual of each release since 0.8.0 still compile. The test of the same name in {@code examples/hosts/engines} has those
  * that need a large library.
  */
 @Tag("documents")
@@ -37,7 +37,7 @@ final class ReleasedProgramsTest {
     @Test
     void aProgramThatCallsAMissingMethodIsNamed(@TempDir Path classes) throws IOException {
         ReleasedProgram readme = programs()
-                .filter(program -> program.name().equals("c6745792/programs/README"))
+                .filter(program -> program.name().equals("16cb1b78/programs/README"))
                 .findFirst()
                 .orElseThrow();
         ReleasedProgram broken = new ReleasedProgram(

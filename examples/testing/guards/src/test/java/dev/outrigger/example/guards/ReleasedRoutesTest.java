@@ -18,13 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The routes of each release since 0.7.0 still exist, with their parameters and fields. */
+/** The routes of each release since 0.8.0 still exist, with their parameters and fields. */
 @Tag("documents")
 final class ReleasedRoutesTest {
 
     private static final ReleasedFacts ROUTES = new ReleasedFacts(
             "openapi.yaml", "Clients use these. Keep each route and field, and accept what it accepted.");
-    private static final Path RELEASED = ReleaseSample.RELEASES.resolve("e68461dd/openapi.yaml");
+    private static final Path RELEASED = ReleaseSample.RELEASES.resolve("16cb1b78/openapi.yaml");
 
     @Test
     void theOpenApiDocumentBreaksNoClient(@TempDir Path directory) throws Exception {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The builders still read the operator settings of each release since 0.7.0, from files and from the environment. */
+/** The builders still read the operator settings of each release since 0.8.0, from files and from the environment. */
 final class ReleasedSettingsTest {
 
     private static final ReleasedFacts SETTINGS = new ReleasedFacts(
