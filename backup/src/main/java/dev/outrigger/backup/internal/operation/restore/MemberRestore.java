@@ -471,20 +471,30 @@ public final class MemberRestore {
     }
 
     /**
-     * Gives up on a live table of a canceled restore if the host has its old table. Takes that back if the host has switched, or cannot
-     * tell. Must not run at the same time as {@link #swap}.
+     * Gives up on live tables of a canceled restore if the host has their old tables. Takes that back if the host has switched, or cannot
+     * tell. Must not run at the same time as a {@link #swap} of one of them.
      *
-     * @return whether the plan lets this member leave the table alone
+     * @return the tables that the plan lets this member leave alone
      */
-    public boolean giveUp(RestorePlan plan, PlannedTable table) throws IOException {
-        Staging key = new Staging(plan.restore(), table.target());
-        boolean hasOldTable = findInPlace(key).filter(isInPlace -> !isInPlace).isPresent();
-        if (hasOldTable != table.progress(self).gaveUp()) {
-            // Never buffered: after a failed write, the answer of the host may have changed.
-            plans.update(
-                    key.restore(), current -> current.with(key.table(), live -> live.withGaveUp(self, hasOldTable)));
+    public Set<TableName> giveUp(RestoreId restore, List<PlannedTable> tables) throws IOException {
+        Set<TableName> old = new HashSet<>();
+        Set<TableName> changed = new HashSet<>();
+        for (PlannedTable table : tables) {
+            boolean hasOldTable =
+                    !findInPlace(new Staging(restore, table.target())).orElse(true);
+            if (hasOldTable) {
+                old.add(table.target());
+            }
+            if (hasOldTable != table.progress(self).gaveUp()) {
+                changed.add(table.target());
+            }
         }
-        return hasOldTable;
+        if (!changed.isEmpty()) {
+            // Never buffered: after a failed write, the answers of the host may have changed.
+            plans.update(
+                    restore, plan -> plan.with(changed, live -> live.withGaveUp(self, old.contains(live.target()))));
+        }
+        return old;
     }
 
     /** Asks the host whether a table is in place; empty if it cannot tell, as in the middle of a switch of several shards. */

@@ -53,31 +53,33 @@ public final class MissingTableFinder {
     /** Finds the withdrawn tables that the host has put in place all the same, and tells the other members. */
     private Set<TableName> findLateSwaps(RestorePlan plan) {
         Set<TableName> late = new HashSet<>();
+        Set<TableName> changed = new HashSet<>();
         for (PlannedTable table : plan.tables()) {
-            if (table.state() == TableState.WITHDRAWN && table.members().containsKey(self) && isLateSwap(plan, table)) {
-                late.add(table.target());
+            if (table.state() == TableState.WITHDRAWN && table.members().containsKey(self)) {
+                boolean isLate = isLateSwap(plan, table);
+                if (isLate) {
+                    late.add(table.target());
+                }
+                if (isLate != table.progress(self).swapped()) {
+                    changed.add(table.target());
+                }
             }
         }
+        change(
+                plan,
+                changed,
+                table ->
+                        late.contains(table.target()) ? table.withSwapped(self) : table.withoutLateSwaps(self::equals));
         return late;
     }
 
     private boolean isLateSwap(RestorePlan plan, PlannedTable table) {
-        boolean isInPlace = table.progress(self).swapped();
         try {
-            isInPlace = target.isInPlace(plan.restore(), table.target());
-            if (isInPlace != table.progress(self).swapped()) {
-                UnaryOperator<PlannedTable> record =
-                        isInPlace ? now -> now.withSwapped(self) : now -> now.withoutLateSwaps(self::equals);
-                plans.update(plan.restore(), current -> current.with(table.target(), record));
-            }
+            return target.isInPlace(plan.restore(), table.target());
         } catch (Exception e) {
-            LOG.debug(
-                    "Restore {}: the state of table {} cannot be checked or recorded now",
-                    plan.restore(),
-                    table.target(),
-                    e);
+            LOG.debug("Restore {}: the state of table {} cannot be checked now", plan.restore(), table.target(), e);
+            return table.progress(self).swapped();
         }
-        return isInPlace;
     }
 
     private boolean isMissing(RestorePlan plan, PlannedTable table) {
@@ -127,12 +129,16 @@ public final class MissingTableFinder {
                 .filter(table -> !table.wasMissing() && !table.state().isSettled())
                 .map(PlannedTable::target)
                 .collect(Collectors.toSet());
+        change(plan, unmarked, PlannedTable::markedMissing);
+    }
+
+    private void change(RestorePlan plan, Set<TableName> tables, UnaryOperator<PlannedTable> step) {
         try {
-            if (!unmarked.isEmpty()) {
-                plans.update(plan.restore(), current -> current.withMissing(unmarked));
+            if (!tables.isEmpty()) {
+                plans.update(plan.restore(), current -> current.with(tables, step));
             }
         } catch (IOException e) {
-            // No table goes live while the plan cannot be written, and the next look marks them.
+            // No table goes live while the plan cannot be written, and the next look repeats the change.
             LOG.debug("The plan of restore {} cannot be changed now", plan.restore(), e);
         }
     }

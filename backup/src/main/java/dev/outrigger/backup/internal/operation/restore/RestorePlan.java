@@ -197,8 +197,8 @@ public record RestorePlan(
         return withTables(table -> table.target().equals(target) ? step.apply(table) : table);
     }
 
-    RestorePlan withMissing(Set<TableName> targets) {
-        return withTables(table -> targets.contains(table.target()) ? table.markedMissing() : table);
+    RestorePlan with(Set<TableName> targets, UnaryOperator<PlannedTable> step) {
+        return withTables(table -> targets.contains(table.target()) ? step.apply(table) : table);
     }
 
     /** Returns a copy in which each table is changed. */

@@ -18,8 +18,10 @@ import dev.outrigger.cluster.NodeAddress;
 import dev.outrigger.testing.ManualClock;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -110,43 +112,60 @@ class BufferedPlansTest {
     }
 
     @Test
-    void aMemberThatGivesUpStoresThatAtOnce(@TempDir Path directory) throws IOException {
-        RestorePlan plan = withLiveUsers();
+    void aMemberThatGivesUpStoresThatAtOnceAndWithOneWrite(@TempDir Path directory) throws IOException {
+        RestorePlan plan = withAllTables(table -> table.withState(TableState.LIVE));
+        FaultInjector steps = FaultInjector.none();
+        store.setListener(steps);
 
-        assertThat(member(directory).giveUp(plan, plan.table(USERS).orElseThrow()))
-                .isTrue();
+        assertThat(member(directory).giveUp(LATER, plan.tables())).containsExactlyInAnyOrder(ORDERS, USERS);
 
-        assertThat(hasGivenUp()).isTrue();
+        assertThat(steps.startedSteps()).containsOnlyOnce("write plan");
+        assertThat(storedTables()).allMatch(table -> table.progress(SELF).gaveUp());
+    }
+
+    @Test
+    void aMemberTakesBackItsLateSwapsWithOneWrite(@TempDir Path directory) throws IOException {
+        RestorePlan plan =
+                withAllTables(table -> table.withState(TableState.WITHDRAWN).withSwapped(SELF));
+        FaultInjector steps = FaultInjector.none();
+        store.setListener(steps);
+
+        assertThat(new MissingTableFinder(context(directory), SELF, List::of).find(plan))
+                .isEqualTo(MissingTables.NONE);
+
+        assertThat(steps.startedSteps()).containsOnlyOnce("write plan");
+        assertThat(storedTables()).noneMatch(table -> table.progress(SELF).swapped());
     }
 
     @Test
     void aMemberThatCannotStoreThatItGivesUpDoesNotStoreItLater(@TempDir Path directory) throws IOException {
-        RestorePlan plan = withLiveUsers();
+        RestorePlan plan = withAllTables(table -> table.withState(TableState.LIVE));
         MemberRestore member = member(directory);
         clock.advance(BufferedPlans.INTERVAL);
         store.setListener(FaultInjector.failAt(2));
-        assertThatThrownBy(() -> member.giveUp(plan, plan.table(USERS).orElseThrow()))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> member.giveUp(LATER, plan.tables())).isInstanceOf(IOException.class);
 
         buffer.flush();
 
-        assertThat(hasGivenUp()).isFalse();
+        assertThat(storedTables()).noneMatch(table -> table.progress(SELF).gaveUp());
     }
 
-    private RestorePlan withLiveUsers() throws IOException {
-        return plans.update(LATER, plan -> plan.with(USERS, table -> table.withState(TableState.LIVE)))
+    private RestorePlan withAllTables(UnaryOperator<PlannedTable> step) throws IOException {
+        return plans.update(LATER, plan -> plan.withTables(table -> step.apply(table.withStaged(SELF, Set.of(0)))))
                 .orElseThrow();
     }
 
-    /** Returns a member whose host has put no table in place. */
-    private MemberRestore member(Path directory) {
-        RestoreContext context = RestoreFixture.context(new TestTables(directory), store, 1);
-        return new MemberRestore(
-                context, SELF, "", buffer, location -> repository(new MemoryStore()), PlannedTable::shards);
+    /** Returns the context of a host that has put no table in place. */
+    private RestoreContext context(Path directory) {
+        return RestoreFixture.context(new TestTables(directory), store, 1);
     }
 
-    private boolean hasGivenUp() throws IOException {
-        PlannedTable users = plans.read(LATER).orElseThrow().table(USERS).orElseThrow();
-        return users.progress(SELF).gaveUp();
+    private MemberRestore member(Path directory) {
+        return new MemberRestore(
+                context(directory), SELF, "", buffer, location -> repository(new MemoryStore()), PlannedTable::shards);
+    }
+
+    private List<PlannedTable> storedTables() throws IOException {
+        return plans.read(LATER).orElseThrow().tables();
     }
 }

@@ -179,6 +179,23 @@ class ManyTablesRestoreTest {
         assertCancelChangesNoTable(isCanceled);
     }
 
+    @Test
+    void aCancelIsHeededAlthoughTheFirstTableOfTheGroupIsSkipped() throws Exception {
+        plan(TABLES);
+        List<TableName> names = List.copyOf(backup.keySet());
+        new RestorePlans(fixture.plans)
+                .update(RESTORE, plan -> plan.with(names.getFirst(), table -> table.withState(TableState.SKIPPED)));
+        AtomicBoolean isCanceled = new AtomicBoolean();
+        fixture.tables.setValidator(staged -> {
+            if (staged.table().equals(names.get(2))) {
+                isCanceled.set(true);
+                throw new IllegalArgumentException("refused");
+            }
+        });
+
+        assertCancelChangesNoTable(isCanceled);
+    }
+
     private void assertCancelChangesNoTable(AtomicBoolean isCanceled) throws IOException {
         JobControl control = new JobControl() {
             @Override

@@ -26,6 +26,7 @@ import dev.outrigger.internal.health.JobPauses;
 import dev.outrigger.internal.runtime.Log;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -251,6 +252,7 @@ public final class Reconciler {
         // Before the download, so that no table is staged while a backup holds the restore back.
         boolean isAdmitted = node.admit(plan);
         Map<TableName, ReplicaPlacement> advancing = new HashMap<>();
+        List<PlannedTable> unswapped = new ArrayList<>();
         for (PlannedTable table : plan.tables()) {
             Staging key = new Staging(plan.restore(), table.target());
             switch (table.state()) {
@@ -260,8 +262,8 @@ public final class Reconciler {
                     }
                 }
                 case LIVE -> {
-                    if (table.hasPendingSwap(placement.self())) {
-                        swapOrGiveUp(plan, table, all);
+                    if (table.hasPendingSwap(placement.self()) && !wasBusy.contains(key)) {
+                        unswapped.add(table);
                     }
                 }
                 case FAILED, SKIPPED -> {
@@ -279,6 +281,7 @@ public final class Reconciler {
                 }
             }
         }
+        swapOrGiveUp(plan, unswapped, all);
         if (!advancing.isEmpty()) {
             // Any member may move a table to its next state; the first successful compare-and-set wins.
             buffer.update(
@@ -289,14 +292,15 @@ public final class Reconciler {
         }
     }
 
-    private void swapOrGiveUp(RestorePlan plan, PlannedTable table, List<RestorePlan> all) throws IOException {
-        Staging key = new Staging(plan.restore(), table.target());
-        // Only this thread starts work, so no commit runs or begins while the member gives up.
-        if (wasBusy.contains(key) || (plan.mayWithdraw(table) && memberRestore.giveUp(plan, table))) {
-            return;
-        }
-        if (!plan.isSuspended(table.target(), placement.self(), all)) {
-            workers.start(key, Kind.SWAP, control -> swap(key, control));
+    private void swapOrGiveUp(RestorePlan plan, List<PlannedTable> tables, List<RestorePlan> all) throws IOException {
+        // Only this thread starts work, so no commit of these tables runs or begins while the member gives up.
+        Set<TableName> givenUp = memberRestore.giveUp(
+                plan.restore(), tables.stream().filter(plan::mayWithdraw).toList());
+        for (PlannedTable table : tables) {
+            if (!givenUp.contains(table.target()) && !plan.isSuspended(table.target(), placement.self(), all)) {
+                Staging key = new Staging(plan.restore(), table.target());
+                workers.start(key, Kind.SWAP, control -> swap(key, control));
+            }
         }
     }
 
