@@ -77,6 +77,9 @@ public final class TestLocation {
     /** Makes later backups incremental, if it is set. */
     public PieceSettings pieces = PieceSettings.NONE;
 
+    /** The lock records only slow tables as complete. */
+    public boolean areTablesSlow = true;
+
     /** The time in the manifests of later backups, if it is set. */
     public Optional<Instant> requestedAt = Optional.empty();
 
@@ -189,7 +192,7 @@ public final class TestLocation {
                 parallelShards,
                 Compression.DEFAULT,
                 () -> START,
-                ManualTicker.slowTables(),
+                areTablesSlow ? ManualTicker.slowTables() : new ManualTicker(Duration.ZERO),
                 Seeds.newRandom(),
                 pieces,
                 AdminApi::withoutPrefix,

@@ -126,9 +126,10 @@ public final class CrossAttemptState implements AutoCloseable {
         return budget;
     }
 
-    /** Called before an attempt closes the tables that it keeps. */
-    void forgetOwnPieces() {
-        withOwnPiece.clear();
+    /** Forgets the complete tables that an attempt does not keep, so that no later one takes them over. */
+    void retainCompleted(Set<TableName> kept) {
+        completed.values().removeIf(table -> table.status() == TableStatus.COMPLETED && !kept.contains(table.name()));
+        withOwnPiece.retainAll(kept);
     }
 
     boolean hasOwnPiece() {

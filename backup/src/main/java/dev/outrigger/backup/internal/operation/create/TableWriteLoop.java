@@ -199,8 +199,11 @@ final class TableWriteLoop {
         }
         // Unchanged tables rely on the piece that another one has written. If that one is gone, they cost no upload.
         boolean hasLostOwnPiece = (snapshots.hasOwnPiece() || hasOwnPiece(recorded)) && !hasOwnPiece(kept);
-        snapshots.forgetOwnPieces();
-        return hasLostOwnPiece ? Map.of() : kept;
+        if (hasLostOwnPiece) {
+            kept.clear();
+        }
+        snapshots.retainCompleted(kept.keySet());
+        return kept;
     }
 
     private static boolean hasOwnPiece(Map<TableName, ManifestTable> tables) {

@@ -22,6 +22,7 @@ import dev.outrigger.backup.internal.format.names.BackupId;
 import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
+import dev.outrigger.backup.internal.operation.create.CrossAttemptState;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.repository.BackupCommit;
 import dev.outrigger.backup.internal.store.ArchivedObjectsException;
@@ -251,6 +252,36 @@ class EmbeddedFilesTest {
         location.attempt(location.store, "node-1", "b2").run();
 
         assertThat(manifest("b2").shards()).anyMatch(ManifestShard::hasAddedPieces);
+    }
+
+    @Test
+    void aBackupThatHasLostItsOwnPieceWritesAnotherAlthoughTheNextAttemptFailsToo() throws Exception {
+        location.backup("b1");
+        location.areTablesSlow = false;
+        try (CrossAttemptState kept = new CrossAttemptState()) {
+            failAtWriteOf(kept, TestLocation.manifestName("b2"));
+            location.tables.remove(new TableName("empty"));
+            failAtWriteOf(kept, ".zst");
+
+            location.attempt(location.store, "node-1", "b2").run(kept);
+        }
+
+        assertThat(manifest("b2").shards()).anyMatch(ManifestShard::hasAddedPieces);
+    }
+
+    /** Runs an attempt at b2 until it writes a file whose name has the given end. */
+    private void failAtWriteOf(CrossAttemptState kept, String end) {
+        MemoryStore store = location.store.newClient();
+        store.setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(Operation operation, String name) throws IOException {
+                if (operation != Operation.READ && operation != Operation.STAT && name.endsWith(end)) {
+                    throw new StoreException(StoreException.Kind.WAIT, "no answer");
+                }
+            }
+        });
+        assertThatThrownBy(() -> location.attempt(store, "node-1", "b2").run(kept))
+                .hasMessageContaining("no answer");
     }
 
     /** The first is still Base64. */
