@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.outrigger.backup.internal.context.BackupOwnership.Standing;
 import dev.outrigger.backup.internal.format.names.BackupId;
+import dev.outrigger.backup.internal.repository.BackupSummary;
 import dev.outrigger.backup.internal.repository.TableSizes;
 import dev.outrigger.backup.spi.TableName;
 import dev.outrigger.testing.Seeds;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -71,6 +73,27 @@ class ShrunkTablesTest {
     })
     void keeps(String sizes, String expected, String fact) {
         assertThat(String.join(" ", kept(ALL, backups(sizes)))).as(fact).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"16 16 16, false", "100 10, false", "0.99 0, false", "100 -, false", "100 9.99, true", "100 - 0, true"})
+    void theSizesAloneTellWhetherTheLatestBackupMayShowAFall(String sizes, boolean hasFallen) {
+        List<WriterBackup> backups = backups(sizes);
+        List<BackupSummary> summaries = backups.stream()
+                .map(backup -> new BackupSummary(
+                        Optional.empty(),
+                        BackupSummary.Detail.TABLES,
+                        backup.contents(),
+                        backup.sizes(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        false))
+                .toList();
+
+        assertThat(ShrunkTables.hasFraction(backups.getLast().contents().id(), summaries))
+                .isEqualTo(hasFallen);
+        assertThat(ALL.falls(backups)).hasSize(hasFallen ? 1 : 0);
     }
 
     @Test
