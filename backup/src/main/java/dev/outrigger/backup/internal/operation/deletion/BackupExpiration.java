@@ -174,7 +174,7 @@ public final class BackupExpiration {
      * because they have the last copy of a table or are being restored.
      *
      * @return the backups that were deleted
-     * @throws RejectedRequestException with {@code UNUSABLE} if a manifest of the writer is unreadable
+     * @throws RejectedRequestException with {@code UNUSABLE} if it finds a manifest of the writer unreadable
      * @throws dev.outrigger.backup.internal.context.JobStoppedException if the job is stopped
      * @throws IOException if the store fails
      */
