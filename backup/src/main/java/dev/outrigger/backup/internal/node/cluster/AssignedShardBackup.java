@@ -156,7 +156,9 @@ public final class AssignedShardBackup {
             throws Exception {
         List<ShardSnapshot> shards = new ArrayList<>();
         for (ShardSnapshot shard : led) {
+            boolean isFirst = shards.isEmpty() && written.isEmpty();
             Optional<WrittenShard> kept = earlier.find(shard.description(), repository, series, control)
+                    .filter(there -> !isFirst || ShardBackup.canStandFirst(there.entry(), request.createdAt()))
                     .filter(there -> budget.tryTake(there.entry().file()));
             kept.ifPresentOrElse(there -> written.put(there.entry().id(), there), () -> shards.add(shard));
         }

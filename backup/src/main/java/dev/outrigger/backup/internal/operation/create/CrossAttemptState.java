@@ -160,8 +160,8 @@ public final class CrossAttemptState implements AutoCloseable {
     }
 
     /**
-     * Takes the snapshots of several tables at the same moment, if the host can. It is asked only in the first attempt of a process: later, the
-     * other tables are from another moment anyway.
+     * Takes the snapshots of several tables at the same moment, if the host can. It is not asked once a table is open or complete, since that one
+     * is from another moment anyway.
      */
     void openTogether(List<TableName> tables, BackupContext context) throws IOException {
         if (tables.size() > 1 && !context.source().needsOneCut() && open.isEmpty() && completed.isEmpty()) {

@@ -9,6 +9,7 @@ import dev.outrigger.backup.internal.operation.create.CrossAttemptState.OpenTabl
 import dev.outrigger.backup.internal.store.StoredObject;
 import dev.outrigger.backup.spi.ShardDescription;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -41,6 +42,13 @@ final class LocalSnapshotWriter implements ShardBackup.Listener {
                         files.description(),
                         files.shards().stream().map(ShardWithFiles::description).toList())
                 .encode();
+        Instant createdAt = attempt.timeOfNextTable();
+        if (!files.shards().isEmpty()) {
+            open.written()
+                    .computeIfPresent(
+                            files.shards().getFirst().id(),
+                            (id, first) -> ShardBackup.canStandFirst(first, createdAt) ? first : null);
+        }
         this.attempt = attempt;
         this.workers = workers;
         this.open = open;
@@ -48,13 +56,7 @@ final class LocalSnapshotWriter implements ShardBackup.Listener {
         this.backup = new TableBackup(files.name(), attempt);
         this.metadata = new Subtask<>(() -> backup.storeMetadata(document, mayEmbedMetadata));
         this.shards = new ShardBackup(
-                workers,
-                files.name(),
-                request.id(),
-                attempt.timeOfNextTable(),
-                attempt.bases(),
-                attempt.budget(),
-                this);
+                workers, files.name(), request.id(), createdAt, attempt.bases(), attempt.budget(), this);
     }
 
     ShardBackup shards() {

@@ -164,6 +164,14 @@ public final class ShardBackup {
         new ParallelCalls("backup", isOnly && mayRunHere ? 0 : threads).run(work);
     }
 
+    /**
+     * Tells whether what an earlier attempt has written can stand as the first shard of a table. It cannot if the table is now to bring the piece
+     * that each incremental backup writes itself, and the shard has none.
+     */
+    public static boolean canStandFirst(ManifestShard written, Instant createdAt) {
+        return createdAt.equals(UNDATED) || written.pieces().isEmpty() || written.hasAddedPieces();
+    }
+
     /** Prevents further shards from being read. Those that have begun to read run to their end. */
     void stop(Throwable reason) {
         failure.compareAndSet(null, reason);

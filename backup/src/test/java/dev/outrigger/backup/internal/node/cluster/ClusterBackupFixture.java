@@ -72,6 +72,7 @@ final class ClusterBackupFixture {
     static final Map<TableName, Set<Integer>> SHARDS = Map.of(LOWER, Set.of(0, 1), UPPER, Set.of(2, 3));
 
     private static final BackupId ID = new BackupId("b1");
+    private static final Instant TIME = Instant.parse("2026-11-01T02:03:04.567Z");
 
     final MemoryStore sharedStore = new MemoryStore();
     final StoredBackup backup = new StoredBackup(sharedStore, ID);
@@ -82,6 +83,9 @@ final class ClusterBackupFixture {
 
     /** The backup is incremental if it has a rule. */
     Optional<RuleName> rule = Optional.empty();
+
+    /** The tables to back up; none for all. */
+    List<TableName> tables = List.of();
 
     int embeddedBytes = ManifestCodec.MAX_EMBEDDED_BYTES;
 
@@ -96,7 +100,7 @@ final class ClusterBackupFixture {
     private BackupContext context(NodeAddress member, BackupSource source, int parallelShards) {
         return new BackupContext(
                 member.value(),
-                new WriterName(member.value()),
+                new WriterName("cluster"),
                 "boot",
                 new HostProduct("kv-node", "1.2.3"),
                 sources.apply(source),
@@ -124,16 +128,22 @@ final class ClusterBackupFixture {
     }
 
     static BackupRequest request() {
-        return request(Optional.empty());
+        return request(ID, TIME, List.of(), Optional.empty());
     }
 
-    private static BackupRequest request(Optional<RuleName> rule) {
+    /** Makes a backup that b1 follows. */
+    void backUpEarlier() throws Exception {
+        coordinator(sharedStore, 1, request(new BackupId("b0"), TIME.minusSeconds(60), List.of(), rule))
+                .run();
+    }
+
+    private static BackupRequest request(BackupId id, Instant time, List<TableName> tables, Optional<RuleName> rule) {
         return new BackupRequest(
-                ID,
+                id,
                 TestRepository.MEMORY,
-                List.of(),
-                "token-of-b1",
-                Instant.parse("2026-11-01T02:03:04.567Z"),
+                tables,
+                "token-of-" + id.value(),
+                time,
                 rule,
                 BackupRequest.Requester.OPERATOR);
     }
@@ -163,10 +173,14 @@ final class ClusterBackupFixture {
     }
 
     BackupAttempt coordinator(ObjectStore store, int parallelShards) {
+        return coordinator(store, parallelShards, request(ID, TIME, tables, rule));
+    }
+
+    private BackupAttempt coordinator(ObjectStore store, int parallelShards, BackupRequest request) {
         return new BackupAttempt(
                 context(N1, new Source(N1, leaders), parallelShards),
                 ClusterTableBackup.writer(members),
-                request(rule),
+                request,
                 repository(store),
                 new StoreCapabilities(true, true),
                 "job-1",

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.outrigger.backup.FaultInjector;
 import dev.outrigger.backup.PlainNames;
 import dev.outrigger.backup.StepListener;
+import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.TestRepository;
 import dev.outrigger.backup.internal.context.JobStoppedException;
 import dev.outrigger.backup.internal.context.SnapshotSpaceLimit;
@@ -175,6 +176,30 @@ class ClusterTableBackupTest {
         for (BackupFile file : files) {
             assertThat(fixture.sharedStore.stat(file.name()).isEmpty()).isEqualTo(file.isEmbedded());
         }
+    }
+
+    @Test
+    void aMemberWritesAFinishedShardAgainIfTheBackupHasLostItsOwnPiece() throws Exception {
+        ClusterBackupFixture fixture = new ClusterBackupFixture();
+        fixture.rule = Optional.of(new RuleName("default"));
+        fixture.backUpEarlier();
+        MemoryStore failing = fixture.sharedStore.newClient();
+        failing.setHook(new MemoryStore.Hook() {
+            @Override
+            public void before(MemoryStore.Operation operation, String name) throws IOException {
+                if (operation == MemoryStore.Operation.PUT_IF_ABSENT && name.equals(TestLocation.manifestName("b1"))) {
+                    throw StoreException.of("the store", new IOException("no answer"));
+                }
+            }
+        });
+        assertThatThrownBy(fixture.coordinator(failing, 1)::run).isInstanceOf(StoreException.class);
+        fixture.tables = List.of(UPPER);
+
+        fixture.coordinator(FaultInjector.none()).run();
+
+        assertThat(fixture.backup.manifest().orElseThrow().shards())
+                .extracting(ManifestShard::hasAddedPieces)
+                .containsExactly(true, false);
     }
 
     @Test

@@ -210,6 +210,7 @@ final class FakeMemberClient implements MemberClient {
     private AlreadyWrittenShards earlier(Job next) {
         return AlreadyWrittenShards.of(jobs.values().stream()
                 .filter(job -> job.member.equals(next.member))
+                .filter(job -> job.request.isSameBackup(next.request))
                 .filter(job -> job.request.table().equals(next.request.table()))
                 .flatMap(job -> job.written.stream())
                 .toList());

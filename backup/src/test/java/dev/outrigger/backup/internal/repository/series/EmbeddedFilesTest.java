@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.outrigger.backup.PlainNames;
 import dev.outrigger.backup.TestKey;
 import dev.outrigger.backup.TestLocation;
 import dev.outrigger.backup.TestPieces;
@@ -23,6 +24,7 @@ import dev.outrigger.backup.internal.format.names.PieceName;
 import dev.outrigger.backup.internal.format.names.SeriesMarkName;
 import dev.outrigger.backup.internal.operation.create.BackupConflictException;
 import dev.outrigger.backup.internal.operation.create.CrossAttemptState;
+import dev.outrigger.backup.internal.operation.create.EmbeddingBudget;
 import dev.outrigger.backup.internal.operation.deletion.BackupDeletion;
 import dev.outrigger.backup.internal.repository.BackupCommit;
 import dev.outrigger.backup.internal.store.ArchivedObjectsException;
@@ -33,6 +35,7 @@ import dev.outrigger.backup.internal.store.ObjectName;
 import dev.outrigger.backup.internal.store.StoreException;
 import dev.outrigger.backup.internal.store.StoreFullException;
 import dev.outrigger.backup.internal.store.StoredObject;
+import dev.outrigger.backup.spi.TableDescription;
 import dev.outrigger.backup.spi.TableName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -269,13 +272,32 @@ class EmbeddedFilesTest {
         assertThat(manifest("b2").shards()).anyMatch(ManifestShard::hasAddedPieces);
     }
 
+    @Test
+    void aBackupThatHasLostItsOwnPieceWritesAnotherAlthoughNoShardIsMissing() throws Exception {
+        // This metadata is too large for the manifest, so it is written after the shards.
+        TableDescription large = new TableDescription("x".repeat(EmbeddingBudget.MAX_FILE_BYTES), "{}", "null", "null");
+        location.tables.put(new TableName("users"), large, Map.of("0/data", CONTENT, "1/data", "small"));
+        location.backup("b1");
+        try (CrossAttemptState kept = new CrossAttemptState()) {
+            failAtWriteOf(kept, "users-b2-metadata.json");
+            location.tables.remove(new TableName("empty"));
+
+            location.attempt(location.store, "node-1", "b2").run(kept);
+        }
+
+        assertThat(manifest("b2").shards()).anyMatch(ManifestShard::hasAddedPieces);
+        assertThat(location.verify("b2").isFine()).isTrue();
+    }
+
     /** Runs an attempt at b2 until it writes a file whose name has the given end. */
     private void failAtWriteOf(CrossAttemptState kept, String end) {
         MemoryStore store = location.store.newClient();
         store.setHook(new MemoryStore.Hook() {
             @Override
             public void before(Operation operation, String name) throws IOException {
-                if (operation != Operation.READ && operation != Operation.STAT && name.endsWith(end)) {
+                if (operation != Operation.READ
+                        && operation != Operation.STAT
+                        && PlainNames.of(name).endsWith(end)) {
                     throw new StoreException(StoreException.Kind.WAIT, "no answer");
                 }
             }
