@@ -12,8 +12,6 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
@@ -57,14 +55,11 @@ final class Handshake {
         }
     }
 
-    /** Returns the parameters of a Raft server that answers the handshake. */
-    Parameters serverParameters(Supplier<NodeClaim> claim, PeerConnections peers) {
-        ServerServiceDefinition service = ServerServiceDefinition.builder(SERVICE)
+    /** Returns the service that answers the handshake. */
+    ServerServiceDefinition service(Supplier<NodeClaim> claim, PeerConnections peers) {
+        return ServerServiceDefinition.builder(SERVICE)
                 .addMethod(METHOD, ServerCalls.asyncUnaryCall((call, out) -> answer(call, claim.get(), peers, out)))
                 .build();
-        Parameters parameters = new Parameters();
-        GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, types) -> server.addService(service));
-        return parameters;
     }
 
     /** Asks a node once, and blocks. Returns nothing if it does not answer, or has another name or cluster name. */

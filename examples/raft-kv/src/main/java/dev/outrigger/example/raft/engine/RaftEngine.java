@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -121,12 +122,22 @@ public final class RaftEngine implements AutoCloseable {
                 .setServerId(divisions.self())
                 .setStateMachineRegistry(this::createStateMachine)
                 .setProperties(properties)
-                .setParameters(handshake.serverParameters(created::claim, peers))
+                .setParameters(serverParameters(created))
                 .build();
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(stored.directory().toFile()));
         divisions.setServer(server);
         server.start();
+    }
+
+    private Parameters serverParameters(Admission own) {
+        SnapshotGate gate = new SnapshotGate(() -> divisions.phase() == LocalDivisions.Phase.STARTING);
+        Parameters parameters = new Parameters();
+        GrpcConfigKeys.Server.setServicesCustomizer(
+                parameters,
+                (server, types) ->
+                        server.addService(handshake.service(own::claim, peers)).intercept(gate));
+        return parameters;
     }
 
     /**
